@@ -6,7 +6,7 @@ using Interview.Cli.Judging;
 namespace Interview.Cli;
 
 /// <summary>Defines the command line: all commands, arguments, and options.</summary>
-internal static class CommandLine
+public static class CommandLine
 {
     public static RootCommand Create() => Create("Manages the question bank.", new Defaults());
 

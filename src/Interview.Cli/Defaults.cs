@@ -3,7 +3,7 @@ using Interview.Data;
 namespace Interview.Cli;
 
 /// <summary>The default values for options that the command line omits.</summary>
-internal sealed record Defaults
+public sealed record Defaults
 {
     /// <summary>The content folder.</summary>
     public string Content { get; init; } = "content";

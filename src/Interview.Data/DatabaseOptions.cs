@@ -8,7 +8,7 @@ namespace Interview.Data;
 public sealed record DatabaseOptions(DatabaseProvider Provider, string ConnectionString)
 {
     /// <summary>The <see cref="BackupFolder"/> value that disables backups before upgrades.</summary>
-    public const string NoBackup = "None";
+    internal const string NoBackup = "None";
 
     /// <summary>
     /// The folder for backups before upgrades, from <c>Database:BackupFolder</c>. By default, SQLite is backed up next

@@ -28,7 +28,8 @@ public static class ExchangeFormats
 
     /// <summary>Like <see cref="OfFile"/>, but also recognizes import-only extensions, such as .tsv.</summary>
     /// <param name="path">The path of the file.</param>
-    public static string? OfFileToRead(string path) => OfFile(path) ?? Path.GetExtension(path).ToUpperInvariant() switch
+    internal static string? OfFileToRead(
+        string path) => OfFile(path) ?? Path.GetExtension(path).ToUpperInvariant() switch
     {
         ".TSV" => "csv",
         ".IMSCC" or ".QTI" => "qti",

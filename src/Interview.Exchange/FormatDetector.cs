@@ -10,7 +10,7 @@ using Interview.Exchange.Tables;
 namespace Interview.Exchange;
 
 /// <summary>Detects a file's format from its extension or, if that's ambiguous, from its content.</summary>
-internal static partial class FormatDetector
+public static partial class FormatDetector
 {
     private const int SampleBytes = 256 * 1024;
     private const string ColumnSeparators = "\t,;|";
@@ -19,7 +19,8 @@ internal static partial class FormatDetector
         RegexOptions.Multiline | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking;
 
     /// <summary>Returns one of <see cref="ExchangeFormats.Names"/>.</summary>
-    public static string Detect(string fileName, byte[] bytes) => Path.GetExtension(fileName).ToUpperInvariant() switch
+    internal static string Detect(
+        string fileName, byte[] bytes) => Path.GetExtension(fileName).ToUpperInvariant() switch
     {
         ".XLSX" or ".XLSM" or ".XLS" => "csv",
         ".MD" or ".MARKDOWN" => IsTable(GetSample(bytes)) ? "csv" : "markdown",
@@ -45,7 +46,7 @@ internal static partial class FormatDetector
     }
 
     /// <summary>Whether a text has Anki's settings, or has its markup and no header.</summary>
-    public static bool IsAnkiText(string text)
+    internal static bool IsAnkiText(string text)
     {
         var settings = AnkiSettings.Parse(text);
         if (settings.AreGiven)
@@ -57,7 +58,7 @@ internal static partial class FormatDetector
     }
 
     /// <summary>Whether one of a text's first lines names the columns of a question table.</summary>
-    public static bool IsTable(string text) =>
+    internal static bool IsTable(string text) =>
         CsvDialect.Beginning(text).Any(line => ColumnSeparators.Any(separator => IsHeader(line, separator)));
 
     private static bool IsHeader(string line, char separator)

@@ -19,13 +19,13 @@ public sealed record Import(ImmutableArray<ImportedFile> Files, ImmutableArray<N
     internal IReadOnlySet<string> Identified { get; init; } = ImmutableHashSet<string>.Empty;
 
     /// <summary>How the columns were read, if the file is a table with one row per question.</summary>
-    internal SheetLayout? Layout { get; init; }
+    public SheetLayout? Layout { get; init; }
 
     /// <summary>The text that no question has, in file order.</summary>
-    internal ImmutableArray<UnusedText> Unused { get; init; } = [];
+    public ImmutableArray<UnusedText> Unused { get; init; } = [];
 
     /// <summary>The keys and sections of a question that the file has a column for.</summary>
-    internal IReadOnlySet<string> ColumnParts { get; init; } = ImmutableHashSet<string>.Empty;
+    public IReadOnlySet<string> ColumnParts { get; init; } = ImmutableHashSet<string>.Empty;
 
     /// <summary>Renames the files so that each reuses an existing name only if it's the same question.</summary>
     /// <param name="module">The name of the destination module.</param>
@@ -37,7 +37,7 @@ public sealed record Import(ImmutableArray<ImportedFile> Files, ImmutableArray<N
     }
 
     /// <summary>Returns a copy that has a note in place of each question with a warning.</summary>
-    internal Import HoldBack()
+    public Import HoldBack()
     {
         var notes = Files.Where(file => file.Warning is not null)
             .Select(file => new Note(file.Line, $"{file.Name}.md was held back. {file.Warning!.Message}"))

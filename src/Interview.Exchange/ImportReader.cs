@@ -7,7 +7,7 @@ using Interview.Exchange.Spreadsheets;
 namespace Interview.Exchange;
 
 /// <summary>Reads one file of questions, for the command and for the import pages.</summary>
-internal sealed class ImportReader(string module, ImportDefaults defaults, IProgress<int>? progress = null)
+public sealed class ImportReader(string module, ImportDefaults defaults, IProgress<int>? progress = null)
 {
     private const int MaxRubricPoints = 8;
 

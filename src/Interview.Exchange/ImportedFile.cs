@@ -22,13 +22,13 @@ public sealed record ImportedFile(string Name, string Text)
     }
 
     /// <summary>The line or row of the imported file where the question starts.</summary>
-    internal int Line { get; init; } = 1;
+    public int Line { get; init; } = 1;
 
     /// <summary>Why the question should be held back, or null.</summary>
-    internal PromptWarning? Warning { get; init; }
+    public PromptWarning? Warning { get; init; }
 
     /// <summary>The file with its only rubric point split at the commas, or null if that makes no sense.</summary>
-    internal string? WithSplitRubric { get; init; }
+    public string? WithSplitRubric { get; init; }
 
     /// <summary>Converts a family's variant to a standalone question with fixed numbers.</summary>
     /// <param name="variant">The question as it was drawn.</param>

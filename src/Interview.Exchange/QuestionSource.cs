@@ -9,7 +9,7 @@ using Interview.Questions.Reading;
 namespace Interview.Exchange;
 
 /// <summary>Edits the text of a question file.</summary>
-internal static partial class QuestionSource
+public static partial class QuestionSource
 {
     private const string PlaceholderId = "own/question";
 

@@ -18,7 +18,7 @@ public static class CertaintyMarking
     /// <param name="fraction">The plain score, from -1 to 1; up to 0.0000005 it is wrong.</param>
     /// <param name="level">How sure the learner was.</param>
     /// <exception cref="ArgumentOutOfRangeException">The score is outside its range, or the level unknown.</exception>
-    public static double Mark(double fraction, Certainty level)
+    internal static double Mark(double fraction, Certainty level)
     {
         if (fraction is not (>= -1 and <= 1))
         {
@@ -38,7 +38,7 @@ public static class CertaintyMarking
     /// <summary>Returns the best average mark, at most 3, from using one certainty level throughout.</summary>
     /// <param name="accuracy">The average plain score, from -1 to 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">The accuracy is outside its range.</exception>
-    public static double Expected(double accuracy)
+    internal static double Expected(double accuracy)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(accuracy, -1);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(accuracy, 1);
@@ -50,7 +50,7 @@ public static class CertaintyMarking
     /// <param name="average">The average mark, from -6 to 3.</param>
     /// <param name="accuracy">The average plain score, from -1 to 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">An argument is outside its range.</exception>
-    public static double Bonus(double average, double accuracy)
+    internal static double Bonus(double average, double accuracy)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(average, -6);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(average, 3);

@@ -1,7 +1,7 @@
 namespace Interview.Practice;
 
 /// <summary>Scores an answer after earlier wrong attempts, each of which revealed a hint.</summary>
-public static class SeveralTries
+internal static class SeveralTries
 {
     /// <summary>The default penalty per wrong attempt.</summary>
     public const double Penalty = 1.0 / 3;

@@ -1,10 +1,10 @@
 namespace Interview.Questions;
 
 /// <summary>Turns headings into URL fragments the way GitHub does, so links work there and in the app.</summary>
-internal static class Anchors
+public static class Anchors
 {
     /// <summary>Keeps the manual's anchors apart from the layout's IDs.</summary>
-    public const string ManualPrefix = "doc-";
+    internal const string ManualPrefix = "doc-";
 
     public static string FromHeading(string heading) => string
         .Concat(heading.Where(character => char.IsLetterOrDigit(character) || character is ' ' or '-' or '_'))

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace Interview.Questions;
 
 /// <summary>Finds the most specific address of a citation.</summary>
-internal static partial class CitationUrls
+public static partial class CitationUrls
 {
     [GeneratedRegex(@"[\W_]+", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
     private static partial Regex SeparatorRegex { get; }

@@ -9,8 +9,8 @@ namespace Interview.Questions;
 /// <param name="Parts">The text, with scenarios between.</param>
 public sealed record Document(string Slug, string Title, string Summary, ImmutableArray<DocumentPart> Parts)
 {
-    internal ImmutableArray<DocumentSection> Sections { get; init; } = [];
+    public ImmutableArray<DocumentSection> Sections { get; init; } = [];
 }
 
 /// <summary>A heading, and the plain text up to the next one.</summary>
-internal sealed record DocumentSection(string Heading, int Level, string Anchor, string Text);
+public sealed record DocumentSection(string Heading, int Level, string Anchor, string Text);

@@ -19,13 +19,13 @@ public sealed record TextPart(RichText Text) : DocumentPart
 }
 
 /// <summary>A concurrent program, which the race widget draws.</summary>
-internal sealed record RacePart(string Program) : DocumentPart
+public sealed record RacePart(string Program) : DocumentPart
 {
     public override string Plain => "";
 }
 
 /// <summary>One of the app's own SVG drawings.</summary>
-internal sealed record DrawingPart(string Path, string Caption) : DocumentPart
+public sealed record DrawingPart(string Path, string Caption) : DocumentPart
 {
     public override string Plain => Caption;
 }

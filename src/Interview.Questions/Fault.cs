@@ -13,7 +13,7 @@ public sealed record Fault(string File, int Line, string Problem, string Advice)
     public override string ToString() => $"{File}:{Line}: {Problem} {Advice}";
 
     /// <summary>Removes duplicate errors and sorts the rest by file, line, and message.</summary>
-    internal static ImmutableArray<Fault> InOrder(IEnumerable<Fault> faults) =>
+    public static ImmutableArray<Fault> InOrder(IEnumerable<Fault> faults) =>
     [
         .. faults.Distinct()
             .OrderBy(fault => fault.File, StringComparer.Ordinal)

@@ -11,35 +11,35 @@ public sealed record Guide(
     string Topic, string Summary, ImmutableArray<Citation> Sources, ImmutableArray<DocumentPart> Parts)
 {
     /// <summary>The title of a guide that covers several topics. Other guides use their topic's.</summary>
-    internal string? Title { get; init; }
+    public string? Title { get; init; }
 
     /// <summary>The other topics that its file covers, each with the section that teaches it.</summary>
-    internal ImmutableArray<(string Topic, GuidePassage Section)> Covers { get; init; } = [];
+    public ImmutableArray<(string Topic, GuidePassage Section)> Covers { get; init; } = [];
 
     /// <summary>If this topic is covered by another topic's file, that topic and the section in it.</summary>
-    internal (string Topic, GuidePassage Section)? CoveredBy { get; init; }
+    public (string Topic, GuidePassage Section)? CoveredBy { get; init; }
 
     /// <summary>The parts of its ten-minute interview, if the file names them.</summary>
-    internal ShortInterviewScript? Interview { get; init; }
+    public ShortInterviewScript? Interview { get; init; }
 
     /// <summary>The text before the file's first heading.</summary>
-    internal ImmutableArray<DocumentPart> Opening =>
+    public ImmutableArray<DocumentPart> Opening =>
         [.. Passages.TakeWhile(passage => passage.IsOpening).SelectMany(passage => passage.Parts)];
 
     /// <summary>The text of its file.</summary>
     internal string Text { get; init; } = "";
 
     /// <summary>Whether it's a long guide, which teaches its topic from the start.</summary>
-    internal bool IsLong { get; init; }
+    public bool IsLong { get; init; }
 
     /// <summary>Whether its first paragraph is a 30-second answer.</summary>
-    internal bool HasShortAnswer => IsLong || Title is not null;
+    public bool HasShortAnswer => IsLong || Title is not null;
 
     /// <summary>The word count, excluding diagrams, and the Say lines, which learners meet after answers.</summary>
-    internal int Words { get; init; }
+    public int Words { get; init; }
 
     /// <summary>The sections in page order: the introduction, then one per heading.</summary>
-    internal ImmutableArray<GuidePassage> Passages { get; init; } = [];
+    public ImmutableArray<GuidePassage> Passages { get; init; } = [];
 
     /// <summary>The sentences of its section "Say".</summary>
     public ImmutableArray<RichText> Say { get; init; } = [];

@@ -6,7 +6,7 @@ namespace Interview.Questions;
 /// <param name="Heading">The heading; empty for a short guide's opening.</param>
 /// <param name="Place">The URL fragment, such as <c>it-happened</c>, or empty if it has no heading.</param>
 /// <param name="Parts">The text, with pictures between.</param>
-internal sealed record GuidePassage(string Heading, string Place, ImmutableArray<DocumentPart> Parts)
+public sealed record GuidePassage(string Heading, string Place, ImmutableArray<DocumentPart> Parts)
 {
     public bool IsOpening { get; init; }
 

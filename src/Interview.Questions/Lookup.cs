@@ -49,7 +49,7 @@ public sealed class Lookup
     public required ImmutableArray<string> Designs { get; init; }
 
     /// <summary>The rounds whose plans schedule it.</summary>
-    internal ImmutableArray<RoundKind> Rounds { get; init; } = [];
+    public ImmutableArray<RoundKind> Rounds { get; init; } = [];
 
     /// <summary>The supporting citations. There is at least one.</summary>
     public required ImmutableArray<Citation> Sources { get; init; }

@@ -18,7 +18,7 @@ public static class OptionOrder
     }
 
     /// <summary>The order of a question's options: shuffled, unless it keeps its own.</summary>
-    internal static ImmutableArray<int> For(Question question, ulong seed)
+    public static ImmutableArray<int> For(Question question, ulong seed)
     {
         var count = question.OptionCount;
         var order = question.KeepsOrder ? [.. Enumerable.Range(0, count)] : Shuffled(seed, count);

@@ -138,19 +138,19 @@ public abstract record Question
     public abstract RichText RightAnswer { get; }
 
     /// <summary>False for a written question without a model answer.</summary>
-    internal bool HasAnswer => RightAnswer.Html.Length > 0;
+    public bool HasAnswer => RightAnswer.Html.Length > 0;
 
     /// <summary>Whether the bank no longer lists it. It's still found by its ID.</summary>
-    internal bool IsRetired { get; init; }
+    public bool IsRetired { get; init; }
 
-    internal IdeaKeys IdeaKeys { get; init; } = IdeaKeys.None;
+    public IdeaKeys IdeaKeys { get; init; } = IdeaKeys.None;
 
-    internal QuestionRun? Run { get; init; }
+    public QuestionRun? Run { get; init; }
 
-    internal GuideDrawing? Drawing { get; init; }
+    public GuideDrawing? Drawing { get; init; }
 
     /// <summary>Whether an answer changes the question's system, which then runs. Reading this runs nothing.</summary>
-    internal virtual bool IsFix => false;
+    public virtual bool IsFix => false;
 
     /// <summary>Returns the variant for a seed, or this question if it has no family.</summary>
     /// <param name="seed">Any number; the same one draws the same variant.</param>
@@ -208,12 +208,12 @@ public abstract record Question
     public sealed override string ToString() => Id;
 
     /// <summary>Determines whether a score counts as correct for a learner.</summary>
-    internal bool IsCorrect(double score) => score >= QuestionKinds.Get(this).MinCorrectScore;
+    public bool IsCorrect(double score) => score >= QuestionKinds.Get(this).MinCorrectScore;
 
     /// <summary>
     /// Like <see cref="Read"/>, but also refuses a response with an unreadable part, so that the learner can fix it.
     /// </summary>
-    internal ResponseReading ReadStrictly(string submitted)
+    public ResponseReading ReadStrictly(string submitted)
     {
         var reading = Read(submitted);
         var problem = reading.Response is null ? null : FindUnreadablePart(reading.Response);

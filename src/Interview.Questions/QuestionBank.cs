@@ -109,7 +109,7 @@ public sealed class QuestionBank : IQuestionSource
     public ImmutableArray<Lookup> Lookups => _lookups.Value;
 
     /// <summary>The links of each guide, lookup, doc, and scenario text.</summary>
-    internal IEnumerable<(string Path, ImmutableArray<LinkUse> Links)> DocumentLinks =>
+    public IEnumerable<(string Path, ImmutableArray<LinkUse> Links)> DocumentLinks =>
         _content.Guides.All.Select(read => (read.File.Path, read.Links))
             .Concat(_content.Lookups.All.Select(read => (read.File.Path, read.Links)))
             .Concat(_content.Docs.All.Select(read => (read.File.Path, read.Links)))
@@ -133,36 +133,36 @@ public sealed class QuestionBank : IQuestionSource
     public ImmutableArray<Fault> Faults => _faults.Value;
 
     /// <summary>Every question that <see cref="Find"/> returns.</summary>
-    internal IEnumerable<Question> QuestionsWithRetired =>
+    public IEnumerable<Question> QuestionsWithRetired =>
         _content.Questions.All.Select(file => file.Question).OfType<Question>();
 
     /// <inheritdoc/>
     IEnumerable<Question> IQuestionSource.QuestionsWithRetired => QuestionsWithRetired;
 
     /// <summary>The questions that only assessments ask. No public member returns one.</summary>
-    internal IEnumerable<Question> ReservedQuestions =>
+    public IEnumerable<Question> ReservedQuestions =>
         _content.Reserved.All.Select(file => file.Question).OfType<Question>();
 
     /// <inheritdoc/>
     IEnumerable<Question> IQuestionSource.ReservedQuestions => ReservedQuestions;
 
     /// <summary><see cref="Faults"/>, and those of the reserved questions.</summary>
-    internal ImmutableArray<Fault> AllFaults => Faults.AddRange(new BankChecks(_content).ListReservedFaults());
+    public ImmutableArray<Fault> AllFaults => Faults.AddRange(new BankChecks(_content).ListReservedFaults());
 
     /// <summary>How many questions, guides, and mock interviews have been parsed so far.</summary>
     internal int ParsedCount =>
         _content.Questions.ParsedCount + _content.Guides.ParsedCount + _content.Mocks.ParsedCount;
 
     /// <summary>The names of the misconceptions that each question tests for, by its ID.</summary>
-    internal ILookup<string, string> MisconceptionsByQuestion => field ??= _content.Questions.All
+    public ILookup<string, string> MisconceptionsByQuestion => field ??= _content.Questions.All
         .SelectMany(question => question.Misconceptions, (question, name) => (question.Id, Name: name))
         .ToLookup(entry => entry.Id, entry => entry.Name, StringComparer.Ordinal);
 
     /// <summary>The ranked topics, the most asked first.</summary>
-    internal ImmutableArray<RankedTopic> Ranking => _content.Ranking;
+    public ImmutableArray<RankedTopic> Ranking => _content.Ranking;
 
     /// <summary>The groups of terms that search treats as the same.</summary>
-    internal IEnumerable<string[]> Synonyms => _content.Synonyms.Select(group => group.Split(','));
+    public IEnumerable<string[]> Synonyms => _content.Synonyms.Select(group => group.Split(','));
 
     /// <summary>The stories that their simulated runs contradict.</summary>
     internal IEnumerable<Fault> RefutedStories => _content.Stories.SelectMany(StoryChecks.Verify);
@@ -171,13 +171,13 @@ public sealed class QuestionBank : IQuestionSource
     internal IEnumerable<Fault> RefutedMocks => _content.Mocks.All
         .SelectMany(mock => MockChecks.Verify(mock).Concat(DesignChecks.Verify(mock, Capacities)));
 
-    internal ImmutableArray<SourcedCapacity> SourcedCapacities => _content.Capacities;
+    public ImmutableArray<SourcedCapacity> SourcedCapacities => _content.Capacities;
 
     /// <summary>What one machine of each kind can take when a design runs.</summary>
-    internal IReadOnlyList<Capacity> Capacities => field ??= [.. SourcedCapacities.Select(entry => entry.Capacity)];
+    public IReadOnlyList<Capacity> Capacities => field ??= [.. SourcedCapacities.Select(entry => entry.Capacity)];
 
     /// <summary>The interviewer scripts for the mock interviews.</summary>
-    internal MockScripts Scripts => _scripts.Value;
+    public MockScripts Scripts => _scripts.Value;
 
     /// <summary>The errors for claims whose examples the simulator contradicts.</summary>
     internal IEnumerable<Fault> RefutedClaims => Claims.SelectMany(ClaimChecks.Verify);
@@ -196,7 +196,7 @@ public sealed class QuestionBank : IQuestionSource
     /// <param name="manual">A content folder whose <c>docs/</c> supply any missing documents, or null.</param>
     /// <exception cref="ArgumentOutOfRangeException">There is no folder.</exception>
     /// <exception cref="DirectoryNotFoundException">One of the folders is missing.</exception>
-    public static QuestionBank Load(IReadOnlyList<string> folders, string? manual)
+    internal static QuestionBank Load(IReadOnlyList<string> folders, string? manual)
     {
         var bank = Open(folders, manual);
         _ = bank.Faults;
@@ -205,7 +205,7 @@ public sealed class QuestionBank : IQuestionSource
 
     /// <summary>Loads a bank whose files are parsed on first use. <see cref="Faults"/> parses them all.</summary>
     /// <param name="manual">The content folder that holds the app's manual, if any.</param>
-    internal static QuestionBank Open(IReadOnlyList<string> folders, string? manual)
+    public static QuestionBank Open(IReadOnlyList<string> folders, string? manual)
     {
         ArgumentOutOfRangeException.ThrowIfZero(folders.Count, nameof(folders));
         if (folders.FirstOrDefault(folder => !Directory.Exists(folder)) is { } missing)
@@ -218,7 +218,7 @@ public sealed class QuestionBank : IQuestionSource
 
     /// <summary>Reads a question file from any folder, with the bank's topics and sources. Nothing is run.</summary>
     /// <returns>The question, or null if it can't be parsed, and the file's errors.</returns>
-    internal (Question? Question, ImmutableArray<Fault> Faults) ReadQuestionFile(string path)
+    public (Question? Question, ImmutableArray<Fault> Faults) ReadQuestionFile(string path)
     {
         var read = QuestionReader.ReadWithDeclaredId(BankFile.Read(folder: "", path), _content.Registers);
         return (read.Question, Fault.InOrder(new BankChecks(_content).ListFaults(read)));
@@ -232,10 +232,10 @@ public sealed class QuestionBank : IQuestionSource
     string? IQuestionSource.CreateSnapshot(string id) => Scripts.CreateSnapshot(id) ?? Find(id)?.Source;
 
     /// <summary>The guide's drawing that a question names, or null.</summary>
-    internal DocumentPart? FindDrawing(Question question) => question.Drawing?.Find(_content);
+    public DocumentPart? FindDrawing(Question question) => question.Drawing?.Find(_content);
 
     /// <summary>The name and the line that follow a question's answer, or null if it has no name.</summary>
-    internal Idea? FindIdea(Question question) =>
+    public Idea? FindIdea(Question question) =>
         question.IdeaKeys.Resolve(FindTopic(question.Topic), _content.FindGuide(question.Topic));
 
     /// <summary>The coding exercise with a given name, or null.</summary>
@@ -273,7 +273,7 @@ public sealed class QuestionBank : IQuestionSource
     }
 
     /// <summary>Splits the parsing of what a learner's pages need into short steps.</summary>
-    internal IEnumerable<Action> ListParseSteps() =>
+    public IEnumerable<Action> ListParseSteps() =>
     [
         .. _content.Questions.ListParseSteps(),
         .. _content.Guides.ListParseSteps(),

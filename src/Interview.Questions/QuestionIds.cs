@@ -1,9 +1,9 @@
 namespace Interview.Questions;
 
 /// <summary>Reads question IDs: <c>module/name</c>, or <c>reserved/pool/name</c> for a reserved question.</summary>
-internal static class QuestionIds
+public static class QuestionIds
 {
-    public const string ReservedFolder = "reserved";
+    internal const string ReservedFolder = "reserved";
 
     private const string ReservedPrefix = ReservedFolder + "/";
 

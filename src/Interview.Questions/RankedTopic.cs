@@ -7,14 +7,14 @@ namespace Interview.Questions;
 /// <param name="Sources">How many public sources report a question about it.</param>
 /// <param name="Rounds">The rounds whose plans teach it before other topics.</param>
 /// <param name="IsBasic">Whether the plans of its rounds start with it.</param>
-internal sealed record RankedTopic(string Topic, int Sources, ImmutableArray<RoundKind> Rounds, bool IsBasic)
+public sealed record RankedTopic(string Topic, int Sources, ImmutableArray<RoundKind> Rounds, bool IsBasic)
 {
     /// <summary>The slugs of the topics that it builds on, which plans teach first.</summary>
     public ImmutableArray<string> Prerequisites { get; init; } = [];
 }
 
 /// <summary>The kinds of interview round that a plan prepares for. The names are stored.</summary>
-internal enum RoundKind
+public enum RoundKind
 {
     Design,
     Distributed,

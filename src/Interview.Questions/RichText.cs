@@ -18,5 +18,5 @@ public sealed record RichText(string Html, string Plain)
     }
 
     /// <summary>Creates rich text from literal text, without parsing Markdown.</summary>
-    internal static RichText Of(string words) => new(WebUtility.HtmlEncode(words), words);
+    public static RichText Of(string words) => new(WebUtility.HtmlEncode(words), words);
 }

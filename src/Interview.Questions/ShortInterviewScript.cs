@@ -7,5 +7,5 @@ namespace Interview.Questions;
 /// <param name="Checks">The IDs of closed questions about it. Each interview asks one.</param>
 /// <param name="Mock">The slug of the mock about the same system, if there is one.</param>
 /// <param name="Drills">The titles of that mock's drills that fit the topic, without quotes.</param>
-internal sealed record ShortInterviewScript(
+public sealed record ShortInterviewScript(
     string Opening, ImmutableArray<string> Checks, string? Mock, ImmutableArray<string> Drills);

@@ -3,7 +3,7 @@ using System.Numerics;
 namespace Interview.Simulation;
 
 /// <summary>Computes binomial coefficients.</summary>
-public static class Combinations
+internal static class Combinations
 {
     /// <summary>
     /// Returns the exact number of ways to choose <paramref name="chosen"/> of <paramref name="items"/>.

@@ -1,4 +1,8 @@
 using System.Reflection;
+using System.Runtime.CompilerServices;
+using Interview.Data.Model;
+using Interview.Data.Reading;
+using Interview.Data.Writing;
 
 namespace Interview.Architecture.Tests;
 
@@ -43,6 +47,26 @@ public class DependencyTests
 
         Assert.Empty(foreign.Except(named.Split(' '), StringComparer.Ordinal));
     }
+
+    [Fact]
+    public void Only_tests_see_the_internals_of_a_project()
+    {
+        var projects = Repository.Files("src", "*.csproj").Select(Path.GetFileNameWithoutExtension).ToList();
+
+        Repository.AssertNone(
+            from project in projects
+            from friend in Assembly.Load(project).GetCustomAttributes<InternalsVisibleToAttribute>()
+            where projects.Contains(friend.AssemblyName, StringComparer.Ordinal)
+            select $"{project} shows its internals to {friend.AssemblyName}");
+    }
+
+    /// <summary>These are public only because the constructors of Data's services take them.</summary>
+    [Fact]
+    public void Only_Data_opens_the_database() => Repository.AssertNone(
+        from type in CompiledCode.Types.Except(CompiledCode.ListTypesOf("Interview.Data"))
+        from used in type.ListMethods().SelectMany(CompiledCode.ListReferences).SelectMany(CompiledCode.ListTypes)
+        where used.Name is nameof(InterviewDb) or nameof(ITransactionRunner) or nameof(IQueryRunner)
+        select type.FullName);
 
     [Fact]
     public void A_component_sees_no_database() => Repository.AssertNone(

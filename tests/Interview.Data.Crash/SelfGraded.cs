@@ -18,7 +18,7 @@ public sealed record SelfGraded : Question
     public override RichText RightAnswer => Say("1");
 
     /// <summary>Lets tests try again after a wrong answer.</summary>
-    internal override bool IsFix => true;
+    public override bool IsFix => true;
 
     /// <summary>Creates a question whose source consists of its ID and wording.</summary>
     public static SelfGraded Ask(string id, string wording = "How much is it worth?") => new()

@@ -10,7 +10,8 @@ public sealed class NumberParsingTests
     /// <summary>The table that the sizing sheet is tested with, too. Null means "not a number."</summary>
     public static IEnumerable<TheoryDataRow<string, double?>> SharedCases()
     {
-        var json = File.ReadAllText(Path.Combine(Repository.Root, "tests", "Interview.Questions.Tests", "numbers.json"));
+        var json = File.ReadAllText(
+            Path.Combine(Repository.Root, "tests", "Interview.Questions.Tests", "numbers.json"));
         return JsonSerializer.Deserialize<Dictionary<string, double?>>(json)!
             .Select(row => new TheoryDataRow<string, double?>(row.Key, row.Value));
     }

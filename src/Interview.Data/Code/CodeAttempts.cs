@@ -12,7 +12,7 @@ public sealed class CodeAttempts(
     ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
 {
     /// <summary>The maximum number of attempts listed per exercise.</summary>
-    public const int MaxListed = 50;
+    internal const int MaxListed = 50;
 
     /// <summary>Attempts closer together than this count as tries of one answer.</summary>
     private static readonly TimeSpan MaxGapBetweenTries = TimeSpan.FromHours(1);

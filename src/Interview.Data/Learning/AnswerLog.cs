@@ -27,7 +27,7 @@ public sealed class AnswerLog(
     /// first try measures knowledge and the last sets the score. Attempts at a coding exercise in one sitting count as
     /// one answer with the best score, because testing is part of writing code.
     /// </remarks>
-    public async Task<IReadOnlyList<PastAnswer>> ListForUser(Guid user, CancellationToken cancel = default) =>
+    internal async Task<IReadOnlyList<PastAnswer>> ListForUser(Guid user, CancellationToken cancel = default) =>
         (await ReadFrom(user, DateTimeOffset.UnixEpoch, cancel)).Answers;
 
     /// <summary>Gets the state of a learner's old answers, or null if they've answered nothing.</summary>

@@ -9,7 +9,7 @@ public sealed class Learners(AnswerLog log, SavedSettings settings, TimeProvider
     private readonly SavedSettings _settings = settings;
 
     /// <summary>Loads a learner's current settings and the summary of their answers.</summary>
-    public async Task<Learner> Read(Guid user, CancellationToken cancel = default)
+    internal async Task<Learner> Read(Guid user, CancellationToken cancel = default)
     {
         var (settings, days) = await _settings.Load(user, cancel);
         var empty = new AnswerSummary(settings, days, TimeZones.Find(settings.TimeZone) ?? TimeZoneInfo.Utc);

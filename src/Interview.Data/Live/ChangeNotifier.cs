@@ -4,7 +4,7 @@ namespace Interview.Data.Live;
 /// Notifies subscribers when others change an entity. It carries only IDs: authorized subscribers read the change from
 /// the database.
 /// </summary>
-internal sealed class ChangeNotifier
+public sealed class ChangeNotifier
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<Guid, HashSet<ChangeSubscription>> _subscriptions = [];
@@ -15,7 +15,7 @@ internal sealed class ChangeNotifier
     public long PublishedCount => Volatile.Read(ref _publishedCount);
 
     /// <summary>Determines whether an entity has subscribers on this server.</summary>
-    public bool HasSubscribers(Guid id)
+    internal bool HasSubscribers(Guid id)
     {
         lock (_lock)
         {
@@ -24,7 +24,7 @@ internal sealed class ChangeNotifier
     }
 
     /// <summary>Subscribes to an entity's changes until the subscription is disposed.</summary>
-    public ChangeSubscription Subscribe(Guid id)
+    internal ChangeSubscription Subscribe(Guid id)
     {
         var subscription = new ChangeSubscription(ended => Unsubscribe(id, ended));
         lock (_lock)
@@ -37,7 +37,7 @@ internal sealed class ChangeNotifier
     }
 
     /// <summary>Notifies an entity's subscribers on this server.</summary>
-    public void Publish(Guid id)
+    internal void Publish(Guid id)
     {
         Interlocked.Increment(ref _publishedCount);
         lock (_lock)
@@ -47,7 +47,7 @@ internal sealed class ChangeNotifier
     }
 
     /// <summary>Notifies all subscribers, because changes may have been missed.</summary>
-    public void PublishToAll()
+    internal void PublishToAll()
     {
         Interlocked.Increment(ref _publishedCount);
         lock (_lock)

@@ -19,7 +19,7 @@ public sealed class CodingRounds(
     IDbContextFactory<InterviewDb> contexts)
 {
     /// <summary>The maximum number of attempts per round.</summary>
-    public const int MaxAttempts = 100;
+    internal const int MaxAttempts = 100;
 
     /// <summary>
     /// Judges the candidate's code, and records the attempt in the round and in their answer history.

@@ -8,127 +8,127 @@ using Microsoft.EntityFrameworkCore.Metadata.Conventions;
 namespace Interview.Data.Model;
 
 /// <summary>The base EF Core context. Each provider has a subclass, because each has its own migrations.</summary>
-internal abstract class InterviewDb(DbContextOptions options) : DbContext(options), IDataProtectionKeyContext
+public abstract class InterviewDb(DbContextOptions options) : DbContext(options), IDataProtectionKeyContext
 {
-    public DbSet<UserRow> Users => Set<UserRow>();
+    internal DbSet<UserRow> Users => Set<UserRow>();
 
-    public DbSet<SessionRow> Sessions => Set<SessionRow>();
+    internal DbSet<SessionRow> Sessions => Set<SessionRow>();
 
-    public DbSet<SessionItemRow> SessionItems => Set<SessionItemRow>();
+    internal DbSet<SessionItemRow> SessionItems => Set<SessionItemRow>();
 
-    public DbSet<ContentRow> Contents => Set<ContentRow>();
+    internal DbSet<ContentRow> Contents => Set<ContentRow>();
 
-    public DbSet<AttemptRow> Attempts => Set<AttemptRow>();
+    internal DbSet<AttemptRow> Attempts => Set<AttemptRow>();
 
-    public DbSet<SettingsRow> Settings => Set<SettingsRow>();
+    internal DbSet<SettingsRow> Settings => Set<SettingsRow>();
 
-    public DbSet<StudyPlanRow> StudyPlans => Set<StudyPlanRow>();
+    internal DbSet<StudyPlanRow> StudyPlans => Set<StudyPlanRow>();
 
-    public DbSet<KeptItemRow> KeptItems => Set<KeptItemRow>();
+    internal DbSet<KeptItemRow> KeptItems => Set<KeptItemRow>();
 
-    public DbSet<DraftRow> Drafts => Set<DraftRow>();
+    internal DbSet<DraftRow> Drafts => Set<DraftRow>();
 
-    public DbSet<ShortInterviewRow> ShortInterviews => Set<ShortInterviewRow>();
+    internal DbSet<ShortInterviewRow> ShortInterviews => Set<ShortInterviewRow>();
 
-    public DbSet<OwnQuestionRow> OwnQuestions => Set<OwnQuestionRow>();
+    internal DbSet<OwnQuestionRow> OwnQuestions => Set<OwnQuestionRow>();
 
-    public DbSet<OwnPictureRow> OwnPictures => Set<OwnPictureRow>();
+    internal DbSet<OwnPictureRow> OwnPictures => Set<OwnPictureRow>();
 
-    public DbSet<ProblemReportRow> ProblemReports => Set<ProblemReportRow>();
+    internal DbSet<ProblemReportRow> ProblemReports => Set<ProblemReportRow>();
 
-    public DbSet<Account> Accounts => Set<Account>();
+    internal DbSet<Account> Accounts => Set<Account>();
 
-    public DbSet<SignInRow> SignIns => Set<SignInRow>();
+    internal DbSet<SignInRow> SignIns => Set<SignInRow>();
 
-    public DbSet<UserActRow> UserActs => Set<UserActRow>();
+    internal DbSet<UserActRow> UserActs => Set<UserActRow>();
 
-    public DbSet<OrganizationRow> Organizations => Set<OrganizationRow>();
+    internal DbSet<OrganizationRow> Organizations => Set<OrganizationRow>();
 
-    public DbSet<MemberRow> Members => Set<MemberRow>();
+    internal DbSet<MemberRow> Members => Set<MemberRow>();
 
-    public DbSet<MemberInvitationRow> MemberInvitations => Set<MemberInvitationRow>();
+    internal DbSet<MemberInvitationRow> MemberInvitations => Set<MemberInvitationRow>();
 
-    public DbSet<JoinRuleRow> JoinRules => Set<JoinRuleRow>();
+    internal DbSet<JoinRuleRow> JoinRules => Set<JoinRuleRow>();
 
-    public DbSet<AuditEntryRow> AuditEntries => Set<AuditEntryRow>();
+    internal DbSet<AuditEntryRow> AuditEntries => Set<AuditEntryRow>();
 
-    public DbSet<GroupCountRow> GroupCounts => Set<GroupCountRow>();
+    internal DbSet<GroupCountRow> GroupCounts => Set<GroupCountRow>();
 
-    public DbSet<ItemEventRow> ItemEvents => Set<ItemEventRow>();
+    internal DbSet<ItemEventRow> ItemEvents => Set<ItemEventRow>();
 
-    public DbSet<QuestionSetRow> QuestionSets => Set<QuestionSetRow>();
+    internal DbSet<QuestionSetRow> QuestionSets => Set<QuestionSetRow>();
 
-    public DbSet<SetVersionRow> SetVersions => Set<SetVersionRow>();
+    internal DbSet<SetVersionRow> SetVersions => Set<SetVersionRow>();
 
-    public DbSet<AssessmentRow> Assessments => Set<AssessmentRow>();
+    internal DbSet<AssessmentRow> Assessments => Set<AssessmentRow>();
 
-    public DbSet<CandidateRow> Candidates => Set<CandidateRow>();
+    internal DbSet<CandidateRow> Candidates => Set<CandidateRow>();
 
-    public DbSet<EvidenceRow> Evidence => Set<EvidenceRow>();
+    internal DbSet<EvidenceRow> Evidence => Set<EvidenceRow>();
 
-    public DbSet<ReviewRow> Reviews => Set<ReviewRow>();
+    internal DbSet<ReviewRow> Reviews => Set<ReviewRow>();
 
-    public DbSet<CandidateInterviewRow> CandidateInterviews => Set<CandidateInterviewRow>();
+    internal DbSet<CandidateInterviewRow> CandidateInterviews => Set<CandidateInterviewRow>();
 
-    public DbSet<LiveInterviewRow> LiveInterviews => Set<LiveInterviewRow>();
+    internal DbSet<LiveInterviewRow> LiveInterviews => Set<LiveInterviewRow>();
 
-    public DbSet<ScorecardRow> Scorecards => Set<ScorecardRow>();
+    internal DbSet<ScorecardRow> Scorecards => Set<ScorecardRow>();
 
-    public DbSet<PanelMemberRow> PanelMembers => Set<PanelMemberRow>();
+    internal DbSet<PanelMemberRow> PanelMembers => Set<PanelMemberRow>();
 
-    public DbSet<InterviewBoardRow> InterviewBoards => Set<InterviewBoardRow>();
+    internal DbSet<InterviewBoardRow> InterviewBoards => Set<InterviewBoardRow>();
 
-    public DbSet<CandidateLinkRow> CandidateLinks => Set<CandidateLinkRow>();
+    internal DbSet<CandidateLinkRow> CandidateLinks => Set<CandidateLinkRow>();
 
-    public DbSet<MarkerRow> Markers => Set<MarkerRow>();
+    internal DbSet<MarkerRow> Markers => Set<MarkerRow>();
 
-    public DbSet<EstimateRow> Estimates => Set<EstimateRow>();
+    internal DbSet<EstimateRow> Estimates => Set<EstimateRow>();
 
-    public DbSet<CorrectionRow> Corrections => Set<CorrectionRow>();
+    internal DbSet<CorrectionRow> Corrections => Set<CorrectionRow>();
 
-    public DbSet<DecisionRow> Decisions => Set<DecisionRow>();
+    internal DbSet<DecisionRow> Decisions => Set<DecisionRow>();
 
-    public DbSet<InterviewDecisionRow> InterviewDecisions => Set<InterviewDecisionRow>();
+    internal DbSet<InterviewDecisionRow> InterviewDecisions => Set<InterviewDecisionRow>();
 
-    public DbSet<ReportLinkRow> ReportLinks => Set<ReportLinkRow>();
+    internal DbSet<ReportLinkRow> ReportLinks => Set<ReportLinkRow>();
 
-    public DbSet<ApiKeyRow> ApiKeys => Set<ApiKeyRow>();
+    internal DbSet<ApiKeyRow> ApiKeys => Set<ApiKeyRow>();
 
-    public DbSet<ApiAnswerRow> ApiAnswers => Set<ApiAnswerRow>();
+    internal DbSet<ApiAnswerRow> ApiAnswers => Set<ApiAnswerRow>();
 
-    public DbSet<WebhookRow> Webhooks => Set<WebhookRow>();
+    internal DbSet<WebhookRow> Webhooks => Set<WebhookRow>();
 
-    public DbSet<DeliveryRow> Deliveries => Set<DeliveryRow>();
+    internal DbSet<DeliveryRow> Deliveries => Set<DeliveryRow>();
 
-    public DbSet<EmailRow> Emails => Set<EmailRow>();
+    internal DbSet<EmailRow> Emails => Set<EmailRow>();
 
-    public DbSet<NoticeRow> Notices => Set<NoticeRow>();
+    internal DbSet<NoticeRow> Notices => Set<NoticeRow>();
 
-    public DbSet<MockSessionRow> MockSessions => Set<MockSessionRow>();
+    internal DbSet<MockSessionRow> MockSessions => Set<MockSessionRow>();
 
-    public DbSet<MockEventRow> MockEvents => Set<MockEventRow>();
+    internal DbSet<MockEventRow> MockEvents => Set<MockEventRow>();
 
-    public DbSet<MockPaperRow> MockPapers => Set<MockPaperRow>();
+    internal DbSet<MockPaperRow> MockPapers => Set<MockPaperRow>();
 
-    public DbSet<MockVersionRow> MockVersions => Set<MockVersionRow>();
+    internal DbSet<MockVersionRow> MockVersions => Set<MockVersionRow>();
 
-    public DbSet<PartnerRow> Partners => Set<PartnerRow>();
+    internal DbSet<PartnerRow> Partners => Set<PartnerRow>();
 
-    public DbSet<MatchRow> Matches => Set<MatchRow>();
+    internal DbSet<MatchRow> Matches => Set<MatchRow>();
 
-    public DbSet<MatchSeatRow> MatchSeats => Set<MatchSeatRow>();
+    internal DbSet<MatchSeatRow> MatchSeats => Set<MatchSeatRow>();
 
-    public DbSet<NodeRow> Nodes => Set<NodeRow>();
+    internal DbSet<NodeRow> Nodes => Set<NodeRow>();
 
-    public DbSet<HeartbeatRow> Heartbeats => Set<HeartbeatRow>();
+    internal DbSet<HeartbeatRow> Heartbeats => Set<HeartbeatRow>();
 
-    public DbSet<AnnouncementRow> Announcements => Set<AnnouncementRow>();
+    internal DbSet<AnnouncementRow> Announcements => Set<AnnouncementRow>();
 
-    public DbSet<DeletionRow> Deletions => Set<DeletionRow>();
+    internal DbSet<DeletionRow> Deletions => Set<DeletionRow>();
 
-    public DbSet<DatabaseOriginRow> DatabaseOrigins => Set<DatabaseOriginRow>();
+    internal DbSet<DatabaseOriginRow> DatabaseOrigins => Set<DatabaseOriginRow>();
 
-    public DbSet<AppliedUpgradeRow> AppliedUpgrades => Set<AppliedUpgradeRow>();
+    internal DbSet<AppliedUpgradeRow> AppliedUpgrades => Set<AppliedUpgradeRow>();
 
     /// <summary>
     /// The keys that protect cookies, stored so that sign-ins survive restarts and work on any server.
@@ -146,14 +146,14 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
     /// Every write to study data must call this or <see cref="LockUser"/>. In tests, <c>RevisionGuard</c> fails a
     /// transaction that doesn't.
     /// </remarks>
-    public void MarkLearnerChanged(Guid user) => ChangedLearners?.Add(user);
+    internal void MarkLearnerChanged(Guid user) => ChangedLearners?.Add(user);
 
     /// <summary>Locks a session until the transaction ends.</summary>
     public abstract Task LockSession(Guid session);
 
     /// <summary>Locks a user, blocking concurrent additions to their data until the transaction ends.</summary>
     /// <remarks>Only writers take this lock, so it also changes the learner's revision.</remarks>
-    public Task LockUser(Guid user)
+    internal Task LockUser(Guid user)
     {
         MarkLearnerChanged(user);
         return LockUserRow(user);
@@ -166,7 +166,7 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
     public abstract Task LockHeartbeat();
 
     /// <summary>Notifies an entity's subscribers of a change once the transaction commits.</summary>
-    public Task PublishChange(Guid id)
+    internal Task PublishChange(Guid id)
     {
         PublishedChanges?.Add(id);
         return NotifyOtherServers(id);

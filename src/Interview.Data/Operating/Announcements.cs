@@ -12,7 +12,7 @@ public sealed class Announcements(ITransactionRunner transactions, TimeProvider 
     public const int MaxTextLength = 300;
 
     /// <summary>The maximum number of days until an announcement ends.</summary>
-    public const int MaxDays = 90;
+    internal const int MaxDays = 90;
 
     /// <summary>Replaces the announcement.</summary>
     /// <returns>A validation error, or null if the announcement was saved.</returns>

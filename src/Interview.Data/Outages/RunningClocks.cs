@@ -7,7 +7,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Outages;
 
 /// <summary>Determines whether an outage could cost anyone time, so that the heartbeat has to be written.</summary>
-internal sealed class RunningClocks(IDbContextFactory<InterviewDb> contexts, ChangeNotifier changes, TimeProvider time)
+public sealed class RunningClocks(IDbContextFactory<InterviewDb> contexts, ChangeNotifier changes, TimeProvider time)
 {
     /// <summary>An invitation has days to run, so it's enough to know the hour in which an outage began.</summary>
     private static readonly TimeSpan InvitationInterval = TimeSpan.FromHours(1);
@@ -17,12 +17,12 @@ internal sealed class RunningClocks(IDbContextFactory<InterviewDb> contexts, Cha
     private volatile RoundScan? _lastScan;
 
     /// <summary>Queries the sessions whose clock hadn't stopped by a given time.</summary>
-    public static IQueryable<SessionRow> QuerySessions(InterviewDb db, DateTimeOffset at) =>
+    internal static IQueryable<SessionRow> QuerySessions(InterviewDb db, DateTimeOffset at) =>
         db.Sessions.Where(row => row.FinishedAt == null && row.Deadline > at);
 
     /// <summary>Determines whether a clock runs, or has run out since the last heartbeat.</summary>
     /// <remarks>One more heartbeat after a deadline keeps the next start from taking the rest for an outage.</remarks>
-    public async Task<bool> NeedHeartbeat(DateTimeOffset lastBeat, CancellationToken cancel)
+    internal async Task<bool> NeedHeartbeat(DateTimeOffset lastBeat, CancellationToken cancel)
     {
         // The clock may have gone back.
         var now = time.GetNow();

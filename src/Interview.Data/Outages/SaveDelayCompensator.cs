@@ -6,14 +6,14 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Outages;
 
 /// <summary>Gives the time of this node's save delays back to their sessions. Repeating a call is harmless.</summary>
-internal sealed class SaveDelayCompensator(
+public sealed class SaveDelayCompensator(
     SaveDelayLog delays, ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
 {
     /// <summary>A deadline is extended this long before it's reached, so that other nodes never see it pass.</summary>
     private static readonly TimeSpan DeadlineMargin = TimeSpan.FromSeconds(10);
 
     /// <summary>Gives a session back the time that it lost to delays that have ended.</summary>
-    public async Task CompensateEnded(Guid session, CancellationToken cancel)
+    internal async Task CompensateEnded(Guid session, CancellationToken cancel)
     {
         foreach (var delay in delays.ListEnded(session))
         {
@@ -24,7 +24,7 @@ internal sealed class SaveDelayCompensator(
 
     /// <summary>Gives back everything that a session is owed so far, if its deadline is near or has passed.</summary>
     /// <remarks>Doing that earlier would add writes to a struggling database, and entries to the audit log.</remarks>
-    public async Task CompensateDue(Guid session, CancellationToken cancel)
+    internal async Task CompensateDue(Guid session, CancellationToken cancel)
     {
         var isOwedTime = delays.FindOngoing(session) is not null || delays.ListEnded(session).Count > 0;
         if (isOwedTime && await IsDeadlineNear(session, cancel))
@@ -34,7 +34,7 @@ internal sealed class SaveDelayCompensator(
     }
 
     /// <summary>Gives back everything that a session is owed so far.</summary>
-    public async Task CompensateAll(Guid session, CancellationToken cancel)
+    internal async Task CompensateAll(Guid session, CancellationToken cancel)
     {
         await CompensateEnded(session, cancel);
         if (delays.FindOngoing(session) is { } delay)

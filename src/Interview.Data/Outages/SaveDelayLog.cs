@@ -2,7 +2,7 @@ namespace Interview.Data.Outages;
 
 /// <summary>This node's save delays, in memory: those that continue, and those whose time is still owed.</summary>
 /// <remarks>A session has at most one try at a time.</remarks>
-internal sealed class SaveDelayLog(TimeProvider time)
+public sealed class SaveDelayLog(TimeProvider time)
 {
     /// <summary>Bounds the memory, at twice the open quizzes that a node is sized for.</summary>
     private const int MaxCount = 20_000;
@@ -12,7 +12,7 @@ internal sealed class SaveDelayLog(TimeProvider time)
     private readonly List<SaveDelay> _ended = [];
 
     /// <summary>Returns the error of a save that has been failing for long enough to be an outage, if any.</summary>
-    public SaveFailure? FindFailure()
+    internal SaveFailure? FindFailure()
     {
         lock (_lock)
         {
@@ -28,7 +28,7 @@ internal sealed class SaveDelayLog(TimeProvider time)
         }
     }
 
-    public void BeginTry(Guid session)
+    internal void BeginTry(Guid session)
     {
         lock (_lock)
         {
@@ -42,7 +42,7 @@ internal sealed class SaveDelayLog(TimeProvider time)
         }
     }
 
-    public void RecordSuccess(Guid session, SaveKind kind)
+    internal void RecordSuccess(Guid session, SaveKind kind)
     {
         lock (_lock)
         {
@@ -53,7 +53,7 @@ internal sealed class SaveDelayLog(TimeProvider time)
         }
     }
 
-    public void RecordFailure(Guid session, SaveKind kind, SaveFailure failure)
+    internal void RecordFailure(Guid session, SaveKind kind, SaveFailure failure)
     {
         lock (_lock)
         {
@@ -66,7 +66,7 @@ internal sealed class SaveDelayLog(TimeProvider time)
     }
 
     /// <summary>Ends a try, whatever its outcome. Only a session that has had a failure keeps waiting.</summary>
-    public void EndTry(Guid session)
+    internal void EndTry(Guid session)
     {
         lock (_lock)
         {
@@ -84,7 +84,7 @@ internal sealed class SaveDelayLog(TimeProvider time)
     }
 
     /// <summary>Lists the sessions that have a delay.</summary>
-    public List<Guid> ListSessions()
+    internal List<Guid> ListSessions()
     {
         lock (_lock)
         {
@@ -98,7 +98,7 @@ internal sealed class SaveDelayLog(TimeProvider time)
         }
     }
 
-    public SaveDelay? FindOngoing(Guid session)
+    internal SaveDelay? FindOngoing(Guid session)
     {
         lock (_lock)
         {
@@ -107,7 +107,7 @@ internal sealed class SaveDelayLog(TimeProvider time)
     }
 
     /// <summary>Lists a session's delays that have ended, oldest first. Each stays until it's removed.</summary>
-    public List<SaveDelay> ListEnded(Guid session)
+    internal List<SaveDelay> ListEnded(Guid session)
     {
         lock (_lock)
         {
@@ -115,7 +115,7 @@ internal sealed class SaveDelayLog(TimeProvider time)
         }
     }
 
-    public void Remove(SaveDelay ended)
+    internal void Remove(SaveDelay ended)
     {
         lock (_lock)
         {

@@ -13,17 +13,17 @@ namespace Interview.Data.Outages;
 /// whatever the cause. Browsers have no say in it, so going offline gains a candidate nothing. An idle site leaves a
 /// gap, too, but no clock gets time from before it started.
 /// </remarks>
-internal sealed class SiteHeartbeat(
+public sealed class SiteHeartbeat(
     ITransactionRunner transactions,
     IDbContextFactory<InterviewDb> contexts,
     SaveDelayCompensator saveDelays,
     RunningClocks clocks,
     TimeProvider time)
 {
-    public static readonly TimeSpan Interval = TimeSpan.FromSeconds(3);
+    internal static readonly TimeSpan Interval = TimeSpan.FromSeconds(3);
 
     /// <summary>The shortest gap that counts as an outage.</summary>
-    public static readonly TimeSpan MinOutage = TimeSpan.FromSeconds(10);
+    internal static readonly TimeSpan MinOutage = TimeSpan.FromSeconds(10);
 
     private volatile OwnBeat? _lastBeat;
 
@@ -31,7 +31,7 @@ internal sealed class SiteHeartbeat(
     public bool IsEnabled { get; set; }
 
     /// <summary>Records that the site is up. Afterward, no gap can move a deadline that has passed.</summary>
-    public async Task Beat(CancellationToken cancel)
+    internal async Task Beat(CancellationToken cancel)
     {
         if (IsEnabled)
         {
@@ -42,7 +42,7 @@ internal sealed class SiteHeartbeat(
     }
 
     /// <summary>Does what <see cref="Beat"/> does, but writes nothing if no clock runs.</summary>
-    public async Task BeatIfNeeded(CancellationToken cancel)
+    internal async Task BeatIfNeeded(CancellationToken cancel)
     {
         var timestamp = time.GetTimestamp();
         if (_lastBeat is not { } last || await clocks.NeedHeartbeat(last.At, cancel))
@@ -57,7 +57,7 @@ internal sealed class SiteHeartbeat(
 
     /// <summary>Gives back any time that a session is owed. Call it before treating the session as expired.</summary>
     /// <remarks>After an outage, requests can reach the database before the next regular heartbeat does.</remarks>
-    public async Task ConfirmDeadline(Guid? session, CancellationToken cancel)
+    internal async Task ConfirmDeadline(Guid? session, CancellationToken cancel)
     {
         if (session is null)
         {

@@ -20,7 +20,9 @@ internal sealed partial class SiteHeartbeatService(
     }
 
     /// <inheritdoc/>
-    /// <remarks>An idle site's last heartbeat can be an hour old, and a restart would count that as an outage.</remarks>
+    /// <remarks>
+    /// An idle site's last heartbeat can be an hour old, and a restart would count that as an outage.
+    /// </remarks>
     public override async Task StopAsync(CancellationToken cancellationToken)
     {
         await base.StopAsync(cancellationToken);

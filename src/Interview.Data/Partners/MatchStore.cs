@@ -6,21 +6,21 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Partners;
 
 /// <summary>Reads and updates matches. Updates are serialized across all nodes, so no one is double-booked.</summary>
-internal sealed class MatchStore(
+public sealed class MatchStore(
     ITransactionRunner transactions,
     IDbContextFactory<InterviewDb> contexts,
     PartnerOptions options,
     DatabaseStatus database,
     TimeProvider time)
 {
-    public async Task<T> Read<T>(Func<MatchContext, Task<T>> read, CancellationToken cancel)
+    internal async Task<T> Read<T>(Func<MatchContext, Task<T>> read, CancellationToken cancel)
     {
         await using var db = await contexts.CreateDbContextAsync(cancel);
         return await read(new MatchContext(db, options, time.GetNow(), isChange: false, database.LatestOutage));
     }
 
     /// <summary>Runs an update in a transaction and saves its changes to the rows it read.</summary>
-    public Task<T> Update<T>(
+    internal Task<T> Update<T>(
         Func<MatchContext, Task<T>> change, CancellationToken cancel) => transactions.Run(async db =>
     {
         await db.LockMatches();
@@ -32,7 +32,7 @@ internal sealed class MatchStore(
     /// <summary>
     /// Updates a user's own seat after applying any due state changes. Returns the default if they have no seat.
     /// </summary>
-    public Task<T?> Update<T>(
+    internal Task<T?> Update<T>(
         Guid user, Guid match, Func<MatchContext, MatchSeatRow, Task<T>> change, CancellationToken cancel) => Update(
         async work =>
         {
@@ -48,14 +48,14 @@ internal sealed class MatchStore(
         cancel);
 
     /// <summary>Runs an update that has no result.</summary>
-    public Task Update(Func<MatchContext, Task> change, CancellationToken cancel) => Update<bool>(async work =>
+    internal Task Update(Func<MatchContext, Task> change, CancellationToken cancel) => Update<bool>(async work =>
     {
         await change(work);
         return true;
     }, cancel);
 
     /// <summary>Updates a user's own seat with a change that needs no further queries.</summary>
-    public Task<MatchOutcome> UpdateSeat(
+    internal Task<MatchOutcome> UpdateSeat(
         Guid user, Guid match, Func<MatchSeatRow, MatchOutcome> change, CancellationToken cancel) =>
         Update(user, match, (_, seat) => Task.FromResult(change(seat)), cancel);
 }

@@ -8,7 +8,7 @@ namespace Interview.Data.Preferences;
 public sealed record LearnerSettings
 {
     /// <summary>The maximum daily goal, in questions.</summary>
-    public const int MaxDailyQuestions = 200;
+    internal const int MaxDailyQuestions = 200;
 
     /// <summary>The default settings.</summary>
     public static LearnerSettings Default { get; } = new();

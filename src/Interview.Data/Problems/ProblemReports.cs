@@ -12,7 +12,7 @@ public sealed class ProblemReports(
     public const int MaxTextLength = 1000;
 
     /// <summary>The maximum number of open reports per item.</summary>
-    public const int MaxOpenPerItem = 50;
+    internal const int MaxOpenPerItem = 50;
 
     /// <summary>Submits a problem report. A duplicate of an open report is stored only once.</summary>
     public async Task<ProblemOutcome> Send(

@@ -7,14 +7,14 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Sessions;
 
 /// <summary>Provides questions as they were when a session took their snapshots.</summary>
-internal sealed class QuestionSnapshots(IQuestionSource bank)
+public sealed class QuestionSnapshots(IQuestionSource bank)
 {
     private const int MaxCacheSize = 2000;
 
     private readonly ConcurrentDictionary<string, Question> _restored = new(StringComparer.Ordinal);
 
     /// <summary>Stores a question's text unless it's already stored.</summary>
-    public static Task Save(InterviewDb db, Question question) => db.Database.ExecuteSqlAsync(
+    internal static Task Save(InterviewDb db, Question question) => db.Database.ExecuteSqlAsync(
         $"""
         INSERT INTO contents (hash, question_id, source, reader_version)
         VALUES ({question.ContentHash}, {question.Id}, {question.Source}, 1)
@@ -22,7 +22,7 @@ internal sealed class QuestionSnapshots(IQuestionSource bank)
         """);
 
     /// <summary>Stores the texts that aren't stored yet, with at most two statements.</summary>
-    public static async Task SaveAll(InterviewDb db, IReadOnlyCollection<Question> questions)
+    internal static async Task SaveAll(InterviewDb db, IReadOnlyCollection<Question> questions)
     {
         if (questions.Count == 0)
         {
@@ -50,10 +50,10 @@ internal sealed class QuestionSnapshots(IQuestionSource bank)
     }
 
     /// <summary>Finds the current version of a question, or returns null.</summary>
-    public Question? FindCurrent(string id) => bank.Find(id);
+    internal Question? FindCurrent(string id) => bank.Find(id);
 
     /// <summary>Loads a question's snapshot.</summary>
-    public async ValueTask<Question> Load(InterviewDb db, string id, string hash, CancellationToken cancel = default)
+    internal async ValueTask<Question> Load(InterviewDb db, string id, string hash, CancellationToken cancel = default)
     {
         if (FindInMemory(id, hash) is { } inMemory)
         {
@@ -65,12 +65,12 @@ internal sealed class QuestionSnapshots(IQuestionSource bank)
     }
 
     /// <summary>Loads the question snapshots for a session's items, by content hash.</summary>
-    public Task<IReadOnlyDictionary<string, Question>> LoadAll(
+    internal Task<IReadOnlyDictionary<string, Question>> LoadAll(
         InterviewDb db, IReadOnlyCollection<SessionItemRow> items, CancellationToken cancel) =>
         LoadAll(db, items.Select(item => (item.QuestionId, item.ContentHash)), cancel);
 
     /// <summary>Loads question snapshots by content hash, with at most one query.</summary>
-    public async Task<IReadOnlyDictionary<string, Question>> LoadAll(
+    internal async Task<IReadOnlyDictionary<string, Question>> LoadAll(
         InterviewDb db, IEnumerable<(string QuestionId, string ContentHash)> items, CancellationToken cancel)
     {
         var found = new Dictionary<string, Question>(StringComparer.Ordinal);
@@ -99,7 +99,7 @@ internal sealed class QuestionSnapshots(IQuestionSource bank)
         return found;
     }
 
-    public Question Restore(ContentRow content)
+    internal Question Restore(ContentRow content)
     {
         if (_restored.Count >= MaxCacheSize)
         {

@@ -10,7 +10,7 @@ namespace Interview.Data.Sessions;
 public sealed record Submission(Guid User, Guid Session, int Index, int Try, string Text, Certainty? Confidence)
 {
     /// <summary>How long after the deadline a node can still save an answer that it received in time.</summary>
-    public static TimeSpan MaxSaveDelay { get; } = TimeSpan.FromMinutes(10);
+    internal static TimeSpan MaxSaveDelay { get; } = TimeSpan.FromMinutes(10);
 
     /// <summary>When the answer first reached a node, by that node's clock. Null means now.</summary>
     public DateTimeOffset? ReceivedAt { get; init; }

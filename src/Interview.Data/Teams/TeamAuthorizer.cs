@@ -10,11 +10,11 @@ namespace Interview.Data.Teams;
 /// The only way for members and API clients to access a team's data. Without permission, the result is the
 /// same as for a nonexistent team: null or <see cref="TeamOutcome.NotFound"/>.
 /// </summary>
-internal sealed class TeamAuthorizer(
+public sealed class TeamAuthorizer(
     ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
 {
     /// <summary>Runs a read if the user has the given right; otherwise, returns the default value.</summary>
-    public async Task<T?> Read<T>(
+    internal async Task<T?> Read<T>(
         Guid user, Guid teamId, TeamRight right, Func<TeamContext, Task<T>> read, CancellationToken cancel)
     {
         await using var db = await contexts.CreateDbContextAsync(cancel);
@@ -28,7 +28,7 @@ internal sealed class TeamAuthorizer(
     }
 
     /// <summary>Runs a transaction if the user has the given right; otherwise, returns the default value.</summary>
-    public Task<T?> Write<T>(
+    internal Task<T?> Write<T>(
         Guid user, Guid teamId, TeamRight right, Func<TeamContext, Task<T>> write, CancellationToken cancel) =>
         transactions.Run<T?>(async db =>
         {
@@ -42,7 +42,7 @@ internal sealed class TeamAuthorizer(
         }, cancel);
 
     /// <summary>Returns a refusal that was found before authorization, but only to a user who has the right.</summary>
-    public Task<TeamOutcome> Refuse(
+    internal Task<TeamOutcome> Refuse(
         Guid user, Guid teamId, TeamRight right, TeamOutcome refusal, CancellationToken cancel) =>
         Read(user, teamId, right, _ => Task.FromResult(refusal), cancel);
 

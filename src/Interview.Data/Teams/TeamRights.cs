@@ -22,7 +22,7 @@ public static class TeamRights
     /// <summary>
     /// Returns the least privileged role that gives an API key a right, or null if its scopes don't allow it.
     /// </summary>
-    public static TeamRole? RoleFor(this ApiScopes scopes, TeamRight right) => right switch
+    internal static TeamRole? RoleFor(this ApiScopes scopes, TeamRight right) => right switch
     {
         TeamRight.Read => TeamRole.Viewer,
         TeamRight.Curate when scopes.HasFlag(ApiScopes.ManageCandidates) => TeamRole.Curator,

@@ -4,7 +4,7 @@ namespace Interview.Data.Writing;
 
 /// <summary>The only way to write: a unit of work's reads and writes are consistent and atomic.</summary>
 /// <remarks>Accounts are the one exception.</remarks>
-internal interface ITransactionRunner
+public interface ITransactionRunner
 {
     /// <summary>Runs work in a transaction, and returns its result after the commit.</summary>
     /// <param name="work">The work. It must use only the given context, and may be retried after a conflict.</param>

@@ -3,12 +3,12 @@ using System.Text.RegularExpressions;
 namespace Interview.Exchange.Csv;
 
 /// <summary>Prevents formula injection in spreadsheet cells.</summary>
-internal static partial class CellEscaper
+public static partial class CellEscaper
 {
     private const char Mark = '\'';
 
     /// <summary>Escapes text that a spreadsheet would evaluate. Plain numbers are safe and stay numeric.</summary>
-    public static string Guard(string text) =>
+    internal static string Guard(string text) =>
         NeedsEscaping(text) && !PlainNumberRegex().IsMatch(text) ? $"{Mark}{text}" : text;
 
     /// <summary>The text without the guard.</summary>

@@ -7,7 +7,7 @@ namespace Interview.Exchange.Csv;
 /// Opens CSV text with unescaped quotes in cells, as Quizlet and Google Sheets write it. The reader's own recovery
 /// would drop quotes and silently treat the rest of the file as one cell.
 /// </summary>
-internal static class CsvCells
+public static class CsvCells
 {
     private const char Quote = '"';
 

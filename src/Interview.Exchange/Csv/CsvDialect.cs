@@ -9,7 +9,7 @@ namespace Interview.Exchange.Csv;
 /// <param name="LinesBefore">The number of lines before the header row.</param>
 /// <param name="HasTitle">Whether there is text above the header row.</param>
 /// <param name="HasDecimalComma">Whether the decimal separator is a comma.</param>
-internal sealed record CsvDialect(char Separator, int Start, int LinesBefore, bool HasTitle, bool HasDecimalComma)
+public sealed record CsvDialect(char Separator, int Start, int LinesBefore, bool HasTitle, bool HasDecimalComma)
 {
     // Enough for a title and a date above the table.
     private const int MaxLines = 30;
@@ -20,7 +20,7 @@ internal sealed record CsvDialect(char Separator, int Start, int LinesBefore, bo
     private static readonly ImmutableArray<char> Separators = [',', ';', '\t', '|'];
 
     /// <summary>The dialect of a text, or null if no row names the columns.</summary>
-    public static CsvDialect? Detect(string text)
+    internal static CsvDialect? Detect(string text)
     {
         var start = 0;
         var hasTitle = false;
@@ -45,7 +45,7 @@ internal sealed record CsvDialect(char Separator, int Start, int LinesBefore, bo
     public static string NameOf(string cell) => cell.Trim().Trim('"').Trim().ToLowerInvariant();
 
     /// <summary>The lines in which a header can be.</summary>
-    public static IEnumerable<string> Beginning(string text)
+    internal static IEnumerable<string> Beginning(string text)
     {
         var start = 0;
         for (var line = 0; line < MaxLines && start < text.Length; line++)
@@ -58,7 +58,7 @@ internal sealed record CsvDialect(char Separator, int Start, int LinesBefore, bo
     }
 
     /// <summary>Whether a row names the columns of our own layout.</summary>
-    public static bool IsHeader(IEnumerable<string> cells)
+    internal static bool IsHeader(IEnumerable<string> cells)
     {
         var names = cells.Select(NameOf).ToHashSet(StringComparer.Ordinal);
         return names.Contains(CsvRow.Kind) && names.Contains(CsvRow.Text);

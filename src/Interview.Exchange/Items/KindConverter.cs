@@ -6,7 +6,7 @@ using Interview.Questions.Kinds.Numeric;
 namespace Interview.Exchange.Items;
 
 /// <summary>Changes a question's kind, using only what it already says.</summary>
-internal static partial class KindConverter
+public static partial class KindConverter
 {
     private const string CheckMark = "✅";
 
@@ -14,7 +14,7 @@ internal static partial class KindConverter
         [ItemKind.SingleChoice, ItemKind.MultipleChoice, ItemKind.TrueFalse, ItemKind.Numeric, ItemKind.Open];
 
     /// <summary>Returns null if the answer doesn't fit the kind.</summary>
-    public static Item? Convert(Item item, string kind)
+    internal static Item? Convert(Item item, string kind)
     {
         if (item.Kind == kind)
         {
@@ -37,8 +37,10 @@ internal static partial class KindConverter
         };
     }
 
-    /// <summary>Lets a written question be scored automatically, if its whole answer is a number or a Boolean.</summary>
-    public static Item FitToAnswer(Item item)
+    /// <summary>
+    /// Lets a written question be scored automatically, if its whole answer is a number or a Boolean.
+    /// </summary>
+    internal static Item FitToAnswer(Item item)
     {
         var sections = Sections.Split(item.Explanation);
         if (item.Kind != ItemKind.Open || sections.ContainsKey(Sections.Rubric))

@@ -4,7 +4,7 @@ namespace Interview.Exchange.Items;
 
 /// <summary>Finds text that refers to an option by its position, which shuffling would make false.</summary>
 /// <remarks>A false match is cheap: the options only stay in their author's order.</remarks>
-internal static partial class OptionReferences
+public static partial class OptionReferences
 {
     private const RegexOptions Options = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
         | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking;

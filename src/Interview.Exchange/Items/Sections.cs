@@ -8,21 +8,21 @@ namespace Interview.Exchange.Items;
 /// Joins and splits the sections shown after an answer. Other formats have one field for them, so each section except a
 /// leading explanation starts with a bold line that's both readable and parsable.
 /// </summary>
-internal static class Sections
+public static class Sections
 {
-    public const string ModelAnswer = "Model answer";
+    internal const string ModelAnswer = "Model answer";
     public const string Rubric = "Rubric";
     public const string FollowUps = BodyParts.FollowUpsHeading;
     public const string RedFlags = BodyParts.RedFlagsHeading;
     public const string Why = "Why";
-    public const string CommonAnswer = "Where the common answer errs";
-    public const string Sources = "Sources";
+    internal const string CommonAnswer = "Where the common answer errs";
+    internal const string Sources = "Sources";
 
-    public static readonly ImmutableArray<string> Names =
+    internal static readonly ImmutableArray<string> Names =
         [ModelAnswer, Rubric, Why, CommonAnswer, FollowUps, RedFlags, Sources];
 
     /// <summary>Joins parts; those that are empty are left out.</summary>
-    public static string Join(params IEnumerable<(string Name, string Text)> parts)
+    internal static string Join(params IEnumerable<(string Name, string Text)> parts)
     {
         var written = parts.Where(part => part.Text.Length > 0).ToList();
         return string.Join("\n\n", written.Select((part, index) =>
@@ -30,7 +30,7 @@ internal static class Sections
     }
 
     /// <summary>Splits text into named sections. Text without a heading is the explanation.</summary>
-    public static ImmutableDictionary<string, string> Split(string text)
+    internal static ImmutableDictionary<string, string> Split(string text)
     {
         var blocks = new Dictionary<string, List<string>>(StringComparer.Ordinal);
         var name = Why;
@@ -55,31 +55,31 @@ internal static class Sections
     }
 
     /// <summary>Adds something to the explanation of a text.</summary>
-    public static string Explain(string text, params IEnumerable<string> more)
+    internal static string Explain(string text, params IEnumerable<string> more)
     {
         var paragraphs = more.Prepend(Split(text).GetValueOrDefault(Why, "")).Where(part => part.Length > 0);
         return Set(text, Why, string.Join("\n\n", paragraphs));
     }
 
     /// <summary>Replaces one section of a text.</summary>
-    public static string Set(string text, string section, string content)
+    internal static string Set(string text, string section, string content)
     {
         var parts = Split(text).SetItem(section, content);
         return Join(Names.Select(name => (name, parts.GetValueOrDefault(name, ""))));
     }
 
     /// <summary>Adds a rubric to an explanation.</summary>
-    public static string WithRubric(string text, params IEnumerable<string> points) =>
+    internal static string WithRubric(string text, params IEnumerable<string> points) =>
         Join((Rubric, List(points)), (Why, text));
 
     /// <summary>Writes a list. Each entry is an item or a list of items.</summary>
-    public static string List(IEnumerable<string> entries) => string.Join('\n', entries
+    internal static string List(IEnumerable<string> entries) => string.Join('\n', entries
         .Where(entry => entry.Length > 0)
         .Select(entry => entry is ['*', ' ', ..] ? entry : MarkdownWriter.Indented("* ", entry)));
 
     /// <summary>Returns the sources that an export wrote. An import keeps only their keys.</summary>
     /// <remarks>Each starts with a lowercase key, which a source that a person typed doesn't.</remarks>
-    public static string GetExportedSources(string text)
+    internal static string GetExportedSources(string text)
     {
         if (!text.Contains($"**{Sources}**", StringComparison.Ordinal))
         {
@@ -95,7 +95,7 @@ internal static class Sections
     }
 
     /// <summary>Returns the citations in a text, each as a source key and a location.</summary>
-    public static IEnumerable<string> Cited(string text) =>
+    internal static IEnumerable<string> Cited(string text) =>
         from line in Split(text).GetValueOrDefault(Sources, "").Split('\n')
         where line.StartsWith("* ", StringComparison.Ordinal)
         let words = Markdown.ToPlain(line[2..])

@@ -4,7 +4,7 @@ using ZstdSharp;
 namespace Interview.Exchange.Limits;
 
 /// <summary>Reads untrusted input with size limits, so that a small file can't exhaust memory.</summary>
-internal static class LimitedReader
+public static class LimitedReader
 {
     public const string NotEnoughMemory = "The file is too large for the available memory. Split it.";
 
@@ -16,10 +16,10 @@ internal static class LimitedReader
     public static long AvailableMemory { get; } = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
 
     /// <summary>The maximum size of a file, packed or not: 64 MB, or a twelfth of a small heap.</summary>
-    public static int MaxBytes { get; } = (int)Math.Min(64, AvailableMemory / 12 / Megabyte) * Megabyte;
+    internal static int MaxBytes { get; } = (int)Math.Min(64, AvailableMemory / 12 / Megabyte) * Megabyte;
 
     /// <summary>The bytes of a file.</summary>
-    public static byte[] Bytes(Stream input)
+    internal static byte[] Bytes(Stream input)
     {
         if (GetWholeBuffer(input) is { } buffer && buffer.Length <= MaxBytes)
         {
@@ -36,13 +36,13 @@ internal static class LimitedReader
         new(bytes, 0, bytes.Length, writable: false, publiclyVisible: true);
 
     /// <summary>Decodes a file and normalizes its line endings to LF.</summary>
-    public static string ReadText(Stream input) => ReadText(Bytes(input));
+    internal static string ReadText(Stream input) => ReadText(Bytes(input));
 
     /// <summary>Decodes a file and normalizes its line endings to LF.</summary>
     public static string ReadText(byte[] bytes) => SavedText.Read(bytes).ReplaceLineEndings("\n");
 
     /// <summary>The entries of a zip file by their names, in its order; those that are folders are left out.</summary>
-    public static IReadOnlyList<(string Name, byte[] Bytes)> ReadEntries(Stream input)
+    internal static IReadOnlyList<(string Name, byte[] Bytes)> ReadEntries(Stream input)
     {
         var packed = Bytes(input);
         try
@@ -64,7 +64,7 @@ internal static class LimitedReader
     /// <summary>Decompresses Zstandard data.</summary>
     /// <param name="packed">The packed bytes.</param>
     /// <param name="maxBytes">The maximum decompressed size, in bytes.</param>
-    public static byte[] DecompressZstandard(byte[] packed, long? maxBytes = null)
+    internal static byte[] DecompressZstandard(byte[] packed, long? maxBytes = null)
     {
         try
         {

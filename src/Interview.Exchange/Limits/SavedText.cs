@@ -3,7 +3,7 @@ using Interview.Questions.Reading;
 namespace Interview.Exchange.Limits;
 
 /// <summary>Reads the text of a file that's imported or uploaded.</summary>
-internal static class SavedText
+public static class SavedText
 {
     /// <summary>Decodes a file, and normalizes it to NFC, so that accented words compare equal.</summary>
     /// <exception cref="UnreadableException">It isn't UTF-8, and has no byte order mark.</exception>

@@ -6,9 +6,9 @@ namespace Interview.Exchange.MarkdownLists;
 /// <param name="Style">Its markup, such as <c>##</c>, <c>1.</c>, or <see cref="Summary"/>.</param>
 /// <param name="Text">Its text, without that markup and without its number.</param>
 /// <param name="Number">Its number as written, or empty.</param>
-internal sealed record ListMarker(string Style, string Text, string Number)
+public sealed record ListMarker(string Style, string Text, string Number)
 {
-    public const string Summary = "<summary>";
+    internal const string Summary = "<summary>";
 
     private const string QuestionLabel = "Question:";
     private const int MaxTitleWords = 8;

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace Interview.Exchange.MarkdownLists;
 
 /// <summary>The conventions that people use in Markdown lists of questions.</summary>
-internal static partial class ListSyntax
+public static partial class ListSyntax
 {
     private const RegexOptions Options = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
         | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking;
@@ -12,7 +12,7 @@ internal static partial class ListSyntax
     private const string CorrectMark = @"([(\[](correct|(correct|right) answer)[)\]]|(<-+|←) ?correct( answer)?)";
 
     /// <summary>Says for each line whether it's part of a fenced code block.</summary>
-    public static IEnumerable<(string Text, bool IsCode)> MarkCode(IEnumerable<string> lines)
+    internal static IEnumerable<(string Text, bool IsCode)> MarkCode(IEnumerable<string> lines)
     {
         var openFence = "";
         foreach (var line in lines)
@@ -63,7 +63,9 @@ internal static partial class ListSyntax
     [GeneratedRegex(@"^\W*" + TrueOrFalse + @"\b|[.(]\s*" + TrueOrFalse + @"\W*$", Options)]
     public static partial Regex TrueOrFalseRegex();
 
-    /// <summary>Matches a final "(false)", "[F]", "- False", or ". True", with the end of the sentence before it.</summary>
+    /// <summary>
+    /// Matches a final "(false)", "[F]", "- False", or ". True", with the end of the sentence before it.
+    /// </summary>
     [GeneratedRegex(
         @"((?<end>[.?!])?\s+[*_]*([(\[](answer: ?)?(?<key>true|false|t|f)[)\]]|[-–—→] (?<key>true|false))"
             + @"|(?<end>[.?!]) +[*_]*(?<key>true|false))[*_.\s]*$",

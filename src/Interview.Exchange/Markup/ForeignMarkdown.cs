@@ -10,12 +10,12 @@ using Markdig.Syntax.Inlines;
 namespace Interview.Exchange.Markup;
 
 /// <summary>Converts Markdown that wasn't written for the bank.</summary>
-internal static partial class ForeignMarkdown
+public static partial class ForeignMarkdown
 {
     private static readonly MarkdownPipeline Pipeline = CreatePipeline();
 
     /// <summary>Converts Markdown with HTML formatting. Other tags, as in <c>List&lt;T&gt;</c>, stay text.</summary>
-    public static string FromDocument(string text, Action<string> lose)
+    internal static string FromDocument(string text, Action<string> lose)
     {
         if (Markdown.IsSimple(text))
         {
@@ -35,7 +35,7 @@ internal static partial class ForeignMarkdown
     public static bool IsMarkdown(string typed) => typed.AsSpan().Count('`') > 1;
 
     /// <summary>Converts a spreadsheet cell, and keeps its line breaks and indentation.</summary>
-    public static string FromCell(string text)
+    internal static string FromCell(string text)
     {
         if (!text.Contains('\n', StringComparison.Ordinal))
         {

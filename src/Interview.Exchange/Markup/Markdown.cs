@@ -11,13 +11,13 @@ namespace Interview.Exchange.Markup;
 /// Normalized text survives rendering and reparsing, so round trips don't change it. External text is normalized
 /// through the bank's own renderer, which sanitizes it.
 /// </remarks>
-internal static partial class Markdown
+public static partial class Markdown
 {
     /// <summary>The error message for text that exceeds the limits.</summary>
-    public const string TooLargeMessage = "Some text here is too long or nested too deeply.";
+    internal const string TooLargeMessage = "Some text here is too long or nested too deeply.";
 
     /// <summary>The maximum text length, in characters.</summary>
-    public const int MaxLength = 64 * 1024;
+    internal const int MaxLength = 64 * 1024;
 
     private const int MaxRounds = 5;
     private const int MaxSimpleLength = 1000;
@@ -36,7 +36,7 @@ internal static partial class Markdown
     /// <param name="lose">Receives a warning for each piece of skipped content.</param>
     /// <param name="keep">Imports the image at a URL, as in <see cref="ForeignHtml"/>.</param>
     /// <exception cref="UnreadableException">The text is too long or nested too deeply.</exception>
-    public static string FromHtml(string html, Action<string>? lose = null, Func<string, string?>? keep = null)
+    internal static string FromHtml(string html, Action<string>? lose = null, Func<string, string?>? keep = null)
     {
         if (IsSimple(html))
         {
@@ -69,7 +69,7 @@ internal static partial class Markdown
 
     /// <summary>Normalizes untrusted Markdown.</summary>
     /// <exception cref="UnreadableException">The text is too long or nested too deeply.</exception>
-    public static string Of(string markdown) => IsSimple(markdown) ? markdown : FromHtml(ToHtml(markdown));
+    internal static string Of(string markdown) => IsSimple(markdown) ? markdown : FromHtml(ToHtml(markdown));
 
     /// <summary>Converts plain text to Markdown, preserving line breaks and paragraphs.</summary>
     public static string FromPlain(string words)
@@ -84,7 +84,7 @@ internal static partial class Markdown
     }
 
     /// <summary>Encodes plain text as HTML, preserving line breaks and indentation.</summary>
-    public static string Encode(string words) => string.Join("<br>", words.Split('\n').Select(line =>
+    internal static string Encode(string words) => string.Join("<br>", words.Split('\n').Select(line =>
     {
         const int Tab = 4;
         var text = line.TrimStart(' ', '\t');
@@ -93,13 +93,13 @@ internal static partial class Markdown
     }));
 
     /// <summary>Strips tags from HTML of any size or validity, accurately enough to name a question.</summary>
-    public static string WithoutTags(string html) => WebUtility.HtmlDecode(TagRegex().Replace(html, " ")).Trim();
+    internal static string WithoutTags(string html) => WebUtility.HtmlDecode(TagRegex().Replace(html, " ")).Trim();
 
     /// <summary>Safe HTML; a single paragraph has no <c>p</c>.</summary>
-    public static string ToHtml(string markdown) => Render(markdown).Html;
+    internal static string ToHtml(string markdown) => Render(markdown).Html;
 
     /// <summary>Converts Markdown to one line of plain text.</summary>
-    public static string ToPlain(string markdown)
+    internal static string ToPlain(string markdown)
     {
         if (IsSimple(markdown))
         {
@@ -113,7 +113,7 @@ internal static partial class Markdown
         ?? throw new UnreadableException(TooLargeMessage);
 
     // Fast path for large tables: most text is a few words that need no conversion.
-    public static bool IsSimple(string text)
+    internal static bool IsSimple(string text)
     {
         if (text.Length > MaxSimpleLength)
         {

@@ -4,7 +4,7 @@ using YamlDotNet.Core.Events;
 namespace Interview.Exchange.OwnMarkdown;
 
 /// <summary>Edits single values of YAML front matter, and leaves all other lines as they were written.</summary>
-internal sealed class FrontMatter(List<string> lines)
+public sealed class FrontMatter(List<string> lines)
 {
     private const string Fence = "---";
 

@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace Interview.Exchange.Spreadsheets;
 
 /// <summary>Finds the options that an answer such as "B", "1,3", or "A lease" refers to.</summary>
-internal static partial class AnswerKey
+public static partial class AnswerKey
 {
     private const RegexOptions Options = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
         | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking;
@@ -18,7 +18,7 @@ internal static partial class AnswerKey
     };
 
     /// <summary>Returns the indexes of the correct options, or null if the key doesn't fit this style.</summary>
-    public static int[]? Parse(string key, List<string> options, KeyStyle style)
+    internal static int[]? Parse(string key, List<string> options, KeyStyle style)
     {
         var indexes = style switch
         {
@@ -33,7 +33,7 @@ internal static partial class AnswerKey
     }
 
     /// <summary>Removes "A)", "B)", and so on if every option has its letter, because options get shuffled.</summary>
-    public static List<string> RemoveLetters(List<string> options)
+    internal static List<string> RemoveLetters(List<string> options)
     {
         var areLettered = options.Index()
             .All(option => option.Item.Length == 0 || GetLetter(option.Item) == option.Index);

@@ -5,14 +5,14 @@ namespace Interview.Exchange.Spreadsheets;
 
 /// <summary>Names the keys and sections of a question file that a table's column fills.</summary>
 /// <remarks>When a table is imported again, its columns decide these parts, even where a cell is empty.</remarks>
-internal static class ColumnParts
+public static class ColumnParts
 {
     public const string Title = "title:";
     public const string Kind = "kind:";
 
     private const string Tags = "tags:";
 
-    public static string[] ForRole(ColumnRole role) => role switch
+    internal static string[] ForRole(ColumnRole role) => role switch
     {
         ColumnRole.Title => [Title],
         ColumnRole.Type => [Kind],
@@ -30,7 +30,7 @@ internal static class ColumnParts
     };
 
     /// <summary>Lists the parts for a column of an exported table, where one column can hold several.</summary>
-    public static string[] ForExportedColumn(string name) => name switch
+    internal static string[] ForExportedColumn(string name) => name switch
     {
         CsvRow.Title => [Title],
         CsvRow.Kind => [Kind],

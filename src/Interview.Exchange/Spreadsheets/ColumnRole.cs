@@ -1,7 +1,7 @@
 namespace Interview.Exchange.Spreadsheets;
 
 /// <summary>What a column holds in a table with one row per question.</summary>
-internal enum ColumnRole
+public enum ColumnRole
 {
     Ignore,
     Question,

@@ -1,7 +1,7 @@
 namespace Interview.Exchange.Spreadsheets;
 
 /// <summary>How an answer names the correct options. If several styles fit equally well, the first one wins.</summary>
-internal enum KeyStyle
+public enum KeyStyle
 {
     Letter,
     Text,

@@ -7,7 +7,7 @@ namespace Interview.Exchange.Spreadsheets;
 /// <param name="FirstRows">The top of the table, as a sample.</param>
 /// <param name="HeaderIndex">The header's index among the rows, or -1.</param>
 /// <param name="Roles">The role of each column.</param>
-internal sealed record SheetLayout(
+public sealed record SheetLayout(
     ImmutableArray<TableRow> FirstRows, int HeaderIndex, ImmutableArray<ColumnRole> Roles)
 {
     private const char NoLabel = ' ';
@@ -28,7 +28,7 @@ internal sealed record SheetLayout(
     public TableRow? Header => FirstRows.ElementAtOrDefault(HeaderIndex);
 
     /// <summary>Groups the columns by role. Options are in the order of their labels, which keys refer to.</summary>
-    public ILookup<ColumnRole, int> GetColumns() => Roles.Index()
+    internal ILookup<ColumnRole, int> GetColumns() => Roles.Index()
         .Where(column => column.Item != ColumnRole.Option)
         .Concat(ListOptionColumns().Select(column => (Index: column, Item: ColumnRole.Option)))
         .ToLookup(column => column.Item, column => column.Index);
@@ -40,7 +40,7 @@ internal sealed record SheetLayout(
         .OrderBy(group => group.Key == ColumnRole.Ignore)
         .Select(group => (group.Key, string.Join(", ", group)));
 
-    public string GetName(int column) =>
+    internal string GetName(int column) =>
         Header?[column] is { Length: > 0 } name ? ImportCollector.QuoteName(name) : $"column {column + 1}";
 
     /// <summary>Lists the options' columns by label. A missing label gets column -1, which reads as empty.</summary>

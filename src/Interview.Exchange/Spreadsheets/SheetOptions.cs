@@ -5,5 +5,5 @@ namespace Interview.Exchange.Spreadsheets;
 /// <param name="HeaderRow">The header's row number, or 0 if there's no header.</param>
 /// <param name="Roles">The role of each column.</param>
 /// <param name="KeyStyle">How answers name the correct options.</param>
-internal sealed record SheetOptions(
+public sealed record SheetOptions(
     int? Sheet = null, int? HeaderRow = null, IReadOnlyList<ColumnRole>? Roles = null, KeyStyle? KeyStyle = null);

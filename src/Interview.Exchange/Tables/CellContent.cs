@@ -15,4 +15,4 @@ internal sealed record CellContent(string Text)
 
 /// <summary>The number behind a formatted cell.</summary>
 /// <param name="Unrounded">The number as text if the format hides part of it, and otherwise null.</param>
-internal sealed record StoredNumber(double Value, string? Unrounded);
+public sealed record StoredNumber(double Value, string? Unrounded);

@@ -5,7 +5,7 @@ namespace Interview.Exchange.Tables;
 /// <summary>A worksheet, a CSV file, or pasted rows.</summary>
 /// <param name="Name">The worksheet's name; empty for text.</param>
 /// <param name="Rows">The visible rows that aren't empty, including any title and header.</param>
-internal sealed record Table(string Name, IReadOnlyList<TableRow> Rows)
+public sealed record Table(string Name, IReadOnlyList<TableRow> Rows)
 {
     /// <summary>The text that the worksheet hides or strikes out, by row.</summary>
     public IReadOnlyList<OmittedText> Omitted { get; init; } = [];
@@ -22,13 +22,13 @@ internal sealed record Table(string Name, IReadOnlyList<TableRow> Rows)
     /// <summary>The number of cells in the longest row.</summary>
     public int ColumnCount { get; } = Rows.Select(row => row.Cells.Count).DefaultIfEmpty().Max();
 
-    public SourceText GetRow(TableRow row) =>
+    internal SourceText GetRow(TableRow row) =>
         new(row.Number, string.Join('\n', row.Cells.Where(cell => cell.Length > 0)))
         {
             Location = Separator is null ? $"Row {row.Number}" : null,
         };
 
-    public SourceText GetCell(TableRow row, int column) => new(row.Number, row[column])
+    internal SourceText GetCell(TableRow row, int column) => new(row.Number, row[column])
     {
         Location = Separator is null
             ? $"Cell {new CellAddress(row.Number, column)}"
@@ -37,4 +37,4 @@ internal sealed record Table(string Name, IReadOnlyList<TableRow> Rows)
 }
 
 /// <summary>Text in a worksheet that isn't among its <see cref="Table.Rows"/>.</summary>
-internal sealed record OmittedText(SourceText Source, UnusedReason Reason);
+public sealed record OmittedText(SourceText Source, UnusedReason Reason);

@@ -3,12 +3,12 @@ using System.Globalization;
 namespace Interview.Exchange.Tables;
 
 /// <summary>Counts the rows of one file, and refuses it before it can fill the memory.</summary>
-internal sealed class TableLimits
+public sealed class TableLimits
 {
-    public const int MaxBytes = 16 * 1024 * 1024;
-    public const int MaxRows = 100_000;
-    public const int MaxColumns = 500;
-    public const int MaxCells = 1_000_000;
+    internal const int MaxBytes = 16 * 1024 * 1024;
+    internal const int MaxRows = 100_000;
+    internal const int MaxColumns = 500;
+    internal const int MaxCells = 1_000_000;
 
     private int _rows;
     private int _cells;
@@ -25,7 +25,7 @@ internal sealed class TableLimits
     }
 
     /// <summary>Counts a cell that's kept outside of any row.</summary>
-    public void CountCell(string text)
+    internal void CountCell(string text)
     {
         _cells++;
         _characters += text.Length;
@@ -34,7 +34,7 @@ internal sealed class TableLimits
     }
 
     /// <summary>Trims and counts a row. Returns null if it's empty.</summary>
-    public TableRow? CreateRow(int number, int cellCount, Func<int, string> getCell)
+    internal TableRow? CreateRow(int number, int cellCount, Func<int, string> getCell)
     {
         while (cellCount > 0 && string.IsNullOrWhiteSpace(getCell(cellCount - 1)))
         {

@@ -5,14 +5,14 @@ using Interview.Exchange.Limits;
 namespace Interview.Exchange.Tables;
 
 /// <summary>Reads CSV, TSV, pasted rows, and Excel workbooks, within the <see cref="TableLimits"/>.</summary>
-internal static class TableReader
+public static class TableReader
 {
     private const char ByteOrderMark = '\uFEFF';
     private const char DosEndOfFile = '\u001A';
 
     /// <summary>Reads a file: one table for text, or one for each worksheet. Omits empty tables.</summary>
     /// <exception cref="UnreadableException">It's not a table, or it's too large.</exception>
-    public static IReadOnlyList<Table> Read(byte[] bytes)
+    internal static IReadOnlyList<Table> Read(byte[] bytes)
     {
         if (bytes.Length > TableLimits.MaxBytes)
         {

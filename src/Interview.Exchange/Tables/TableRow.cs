@@ -5,7 +5,7 @@ namespace Interview.Exchange.Tables;
 /// <summary>A row of a <see cref="Table"/>.</summary>
 /// <param name="Number">Its number in the worksheet, or the line of the text where it starts, from 1.</param>
 /// <param name="Cells">Its trimmed cells, up to the last one with content. Line breaks are line feeds.</param>
-internal sealed record TableRow(int Number, IReadOnlyList<string> Cells)
+public sealed record TableRow(int Number, IReadOnlyList<string> Cells)
 {
     /// <summary>The numbers behind the formatted cells of a worksheet, by column.</summary>
     public IReadOnlyDictionary<int, StoredNumber> Numbers { get; init; } = ImmutableDictionary<int, StoredNumber>.Empty;

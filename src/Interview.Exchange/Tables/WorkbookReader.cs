@@ -6,7 +6,7 @@ using DocumentFormat.OpenXml.Spreadsheet;
 namespace Interview.Exchange.Tables;
 
 /// <summary>Streams the saved cells of an XLSX workbook. Formulas aren't evaluated.</summary>
-internal static class WorkbookReader
+public static class WorkbookReader
 {
     private const int MaxUnpackedBytes = 64 * 1024 * 1024;
 

@@ -4,17 +4,17 @@ namespace Interview.Exchange.Unused;
 /// <param name="Title">The heading for all text with this reason.</param>
 /// <param name="Description">A sentence about one piece of text.</param>
 /// <param name="IsExpected">Whether most files have such text, so that it's listed without a warning.</param>
-internal sealed record UnusedReason(string Title, string Description, bool IsExpected = false)
+public sealed record UnusedReason(string Title, string Description, bool IsExpected = false)
 {
-    public const string SkippedTitle = "Skipped questions";
+    internal const string SkippedTitle = "Skipped questions";
 
-    public static UnusedReason OtherStyle { get; } =
+    internal static UnusedReason OtherStyle { get; } =
         new("Possible questions in another style", "It isn't formatted like the other questions.");
 
-    public static UnusedReason BetweenQuestions { get; } =
+    internal static UnusedReason BetweenQuestions { get; } =
         new("Text outside the questions", "It isn't part of a question.");
 
-    public static UnusedReason NotInQuestion { get; } =
+    internal static UnusedReason NotInQuestion { get; } =
         new("Left out of a question", "Its question doesn't have it, or has only part of it.");
 
     public static UnusedReason Struck { get; } = new("Struck-out text", "It's struck out.");
@@ -23,34 +23,34 @@ internal sealed record UnusedReason(string Title, string Description, bool IsExp
 
     public static UnusedReason HiddenColumn { get; } = new("Hidden columns", "Its column is hidden.");
 
-    public static UnusedReason Covered { get; } = new("Covered by merged cells", "A merged cell covers it.");
+    internal static UnusedReason Covered { get; } = new("Covered by merged cells", "A merged cell covers it.");
 
-    public static UnusedReason NoResult { get; } =
+    internal static UnusedReason NoResult { get; } =
         new("Formulas without a result", "The file has this formula, but not its result.");
 
-    public static UnusedReason Link { get; } = new("Links in cells", "It's the address that a cell links to.");
+    internal static UnusedReason Link { get; } = new("Links in cells", "It's the address that a cell links to.");
 
-    public static UnusedReason OtherSheet { get; } = new("Other sheets", "It's on another sheet.");
+    internal static UnusedReason OtherSheet { get; } = new("Other sheets", "It's on another sheet.");
 
-    public static UnusedReason Heading { get; } =
+    internal static UnusedReason Heading { get; } =
         new("Headings", "It's a title or a heading, not a topic.", IsExpected: true);
 
-    public static UnusedReason AboveHeader { get; } =
+    internal static UnusedReason AboveHeader { get; } =
         new("Above the header", "It's above the header row.", IsExpected: true);
 
-    public static UnusedReason Total { get; } = new("Totals", "It's a row of totals.", IsExpected: true);
+    internal static UnusedReason Total { get; } = new("Totals", "It's a row of totals.", IsExpected: true);
 
-    public static UnusedReason PageLink { get; } =
+    internal static UnusedReason PageLink { get; } =
         new("Links within the page", "It's a link within the page.", IsExpected: true);
 
-    public static UnusedReason Category { get; } = new("Categories", "It's a Moodle category.", IsExpected: true);
+    internal static UnusedReason Category { get; } = new("Categories", "It's a Moodle category.", IsExpected: true);
 
-    public static UnusedReason Comment { get; } = new("Comments", "It's a comment.", IsExpected: true);
+    internal static UnusedReason Comment { get; } = new("Comments", "It's a comment.", IsExpected: true);
 
     public static UnusedReason ForSkipped(string why) => new(SkippedTitle, why);
 
     /// <summary>The reason for the cells of a column that has no role.</summary>
     /// <param name="column">The column's name in quotes, or "column" and its number.</param>
-    public static UnusedReason ForColumn(string column) =>
+    internal static UnusedReason ForColumn(string column) =>
         new($"Cells in {column}", $"It's in {column}, which isn't imported.", IsExpected: true);
 }

@@ -5,7 +5,7 @@ namespace Interview.Judge.Mutation;
 /// <param name="Before">That line in the original, without its indentation.</param>
 /// <param name="After">That line in the mutant.</param>
 /// <param name="Code">The whole changed program.</param>
-internal sealed record Mutant(int Line, string Before, string After, string Code)
+public sealed record Mutant(int Line, string Before, string After, string Code)
 {
     /// <summary>Identifies the mutant, in Markdown.</summary>
     public string Description => FormattableString.Invariant($"Line {Line}: `{Before}` → `{After}`.");

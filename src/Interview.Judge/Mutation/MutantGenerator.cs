@@ -5,7 +5,7 @@ using Interview.Judge.Reading;
 namespace Interview.Judge.Mutation;
 
 /// <summary>Makes mutants of Python: other operators and constants, fixed conditions, and missing statements.</summary>
-internal static class MutantGenerator
+public static class MutantGenerator
 {
     /// <summary>Each entry is <c>token:replacement</c>. An empty replacement deletes the token.</summary>
     private static readonly FrozenDictionary<string, string> Replacements = """

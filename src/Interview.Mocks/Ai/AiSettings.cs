@@ -7,13 +7,13 @@ namespace Interview.Mocks.Ai;
 /// <param name="Key">The API key, or null if the server doesn't require one.</param>
 /// <param name="Model">The model's name there.</param>
 /// <param name="Timeout">The request timeout.</param>
-internal sealed record AiSettings(Uri Endpoint, string? Key, string Model, TimeSpan Timeout)
+public sealed record AiSettings(Uri Endpoint, string? Key, string Model, TimeSpan Timeout)
 {
     /// <summary>The longest allowed wait for a response.</summary>
-    public const int MaxTimeoutSeconds = 600;
+    internal const int MaxTimeoutSeconds = 600;
 
     /// <summary>Many models reason by default, which takes too long for a conversation.</summary>
-    public const string NoReasoning = "none";
+    internal const string NoReasoning = "none";
 
     private const string LocalOllama = "http://localhost:11434/v1";
 

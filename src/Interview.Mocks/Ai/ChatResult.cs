@@ -1,7 +1,7 @@
 namespace Interview.Mocks.Ai;
 
 /// <summary>A model's reply, or the reason why there is none.</summary>
-internal sealed record ChatResult
+public sealed record ChatResult
 {
     /// <summary>The reply without its reasoning, or null if the request failed.</summary>
     public string? Text { get; init; }
@@ -12,7 +12,7 @@ internal sealed record ChatResult
     /// </summary>
     public string? Error { get; init; }
 
-    public static ChatResult Failure(string error) => new() { Error = error };
+    internal static ChatResult Failure(string error) => new() { Error = error };
 
     public static ChatResult TimedOut(TimeSpan timeout) =>
         Failure($"The model didn't answer within {(int)timeout.TotalSeconds} s.");

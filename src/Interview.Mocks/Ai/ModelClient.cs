@@ -7,7 +7,7 @@ using OpenAI;
 namespace Interview.Mocks.Ai;
 
 /// <summary>Calls the configured model, and remembers which options its server rejects.</summary>
-internal sealed class ModelClient : IDisposable
+public sealed class ModelClient : IDisposable
 {
     private const int MaxResponseBytes = 4 * 1024 * 1024;
 

@@ -7,7 +7,7 @@ namespace Interview.Mocks.Calculator;
 
 /// <summary>Works out a typed estimate, for both its preview and its grade.</summary>
 /// <remarks>An estimate can be anything that a quiz accepts as a number, or a formula.</remarks>
-internal static partial class EstimateCalculator
+public static partial class EstimateCalculator
 {
     private const RegexOptions Options = RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase
         | RegexOptions.CultureInvariant;

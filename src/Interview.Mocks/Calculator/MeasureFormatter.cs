@@ -3,7 +3,7 @@ using System.Globalization;
 namespace Interview.Mocks.Calculator;
 
 /// <summary>Writes the results of formulas with the few digits that an estimate deserves.</summary>
-internal static class MeasureFormatter
+public static class MeasureFormatter
 {
     /// <summary>The least amount that's rounded up to 1, so that 999.9 KB is 1 MB.</summary>
     private const double AlmostOne = 0.9995;
@@ -27,7 +27,7 @@ internal static class MeasureFormatter
     private static readonly (string Name, double Size)[] LongPeriods = ListUnits("min", "hour", "day", "year");
 
     /// <summary>Returns text such as "69/s" or "1 TB", or null for a unit such as square seconds.</summary>
-    public static string? Format(Measure measure) => (measure.BytePower, measure.SecondPower) switch
+    internal static string? Format(Measure measure) => (measure.BytePower, measure.SecondPower) switch
     {
         (0, 0) => FormatCount(measure.Value),
         (1, 0) => FormatSize(measure.Value),

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace Interview.Mocks.Calculator;
 
 /// <summary>Works out a sheet of estimates, in which a line can name its result for the lines below it.</summary>
-internal sealed partial class SizingSheet
+public sealed partial class SizingSheet
 {
     private const string Mismatch = "?";
     private const RegexOptions Options = RegexOptions.ExplicitCapture;

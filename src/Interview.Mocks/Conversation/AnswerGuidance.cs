@@ -9,7 +9,7 @@ namespace Interview.Mocks.Conversation;
 /// <param name="Asked">The interviewer's question.</param>
 /// <param name="Answer">What to listen for.</param>
 /// <param name="IfStuck">An easier question to ask, or null if there is none.</param>
-internal sealed record AnswerGuidance(string Asked, string Answer, string? IfStuck)
+public sealed record AnswerGuidance(string Asked, string Answer, string? IfStuck)
 {
     /// <summary>Returns guidance for the interviewer's latest question, or null if the script has no answer.</summary>
     public static AnswerGuidance? Find(Round round)
@@ -31,7 +31,7 @@ internal sealed record AnswerGuidance(string Asked, string Answer, string? IfStu
     }
 
     /// <summary>States the range in which each estimate is right.</summary>
-    public static string DescribeEstimates(Round round) => string.Join(' ', round.Script.Numbers.Select(number =>
+    internal static string DescribeEstimates(Round round) => string.Join(' ', round.Script.Numbers.Select(number =>
         $"{EstimateStep.GetLabel(number)}: {FormatRange(number.From, number.To)}."));
 
     private static bool ExpectsAnswer(TranscriptLine line) =>

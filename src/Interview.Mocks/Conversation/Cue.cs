@@ -8,7 +8,7 @@ namespace Interview.Mocks.Conversation;
 /// </summary>
 /// <param name="Move">The kind of line.</param>
 /// <param name="About">The ID of the point, dive, drill, or intents that it concerns. May be empty.</param>
-internal sealed record Cue(CueKind Move, string About = "")
+public sealed record Cue(CueKind Move, string About = "")
 {
     // CueKind lists the asides first and the questions last.
     private const CueKind LastAside = CueKind.Over;
@@ -44,7 +44,7 @@ internal sealed record Cue(CueKind Move, string About = "")
     }
 
     /// <summary>Creates the interviewer's event for this cue, with optional text.</summary>
-    public NewMockEvent Say(string words = "")
+    internal NewMockEvent Say(string words = "")
     {
         var header = $"{Move}:{Uri.EscapeDataString(About)}";
 

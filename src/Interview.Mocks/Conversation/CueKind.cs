@@ -3,7 +3,7 @@ namespace Interview.Mocks.Conversation;
 /// <summary>
 /// The purpose of an interviewer's line. The member names are persisted, and their order defines three groups.
 /// </summary>
-internal enum CueKind
+public enum CueKind
 {
     // Asides, which leave an open question open.
 

@@ -9,9 +9,9 @@ namespace Interview.Mocks.Conversation;
 /// <param name="Drill">The drill's index.</param>
 /// <param name="Option">The fix, or null for "None of these".</param>
 /// <param name="OriginalRun">The drill's run, without the fix.</param>
-internal sealed record FixChoice(int Drill, FixOption? Option, string OriginalRun)
+public sealed record FixChoice(int Drill, FixOption? Option, string OriginalRun)
 {
-    public const string NoneLabel = "None of these";
+    internal const string NoneLabel = "None of these";
 
     private const string Tag = "option";
 
@@ -30,7 +30,7 @@ internal sealed record FixChoice(int Drill, FixOption? Option, string OriginalRu
         { Holds: false } => "That doesn't fix it. I haven't run it.",
     };
 
-    public static NewMockEvent CreateEvent(MockPlace place, int option) =>
+    internal static NewMockEvent CreateEvent(MockPlace place, int option) =>
         new(MockRole.Candidate, MockEventKind.Repaired, FormattableString.Invariant($"{place} {Tag} {option}"));
 
     public static FixChoice? Parse(MockScript script, MockEvent mockEvent)

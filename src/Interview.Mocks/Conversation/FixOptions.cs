@@ -8,7 +8,7 @@ namespace Interview.Mocks.Conversation;
 /// <summary>The fixes that a candidate can choose from, once their partner has shown a drill's run.</summary>
 /// <param name="Place">The drill.</param>
 /// <param name="Labels">The fixes that haven't been tried, shuffled for this round.</param>
-internal sealed record FixOptions(MockPlace Place, ImmutableArray<string> Labels, bool IsFirstTry)
+public sealed record FixOptions(MockPlace Place, ImmutableArray<string> Labels, bool IsFirstTry)
 {
     public static FixOptions? Find(Round round)
     {

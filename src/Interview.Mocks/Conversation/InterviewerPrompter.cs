@@ -6,7 +6,7 @@ using Interview.Questions.Scripts;
 namespace Interview.Mocks.Conversation;
 
 /// <summary>Tells a human interviewer what to say next: the time, an open point, then the next question.</summary>
-internal static class InterviewerPrompter
+public static class InterviewerPrompter
 {
     private const string AfterAnswerLabel = "When they've answered, ask";
 

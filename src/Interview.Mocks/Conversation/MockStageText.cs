@@ -3,7 +3,7 @@ using Interview.Questions.Mocks;
 namespace Interview.Mocks.Conversation;
 
 /// <summary>What the interviewer says when a stage or a drill begins.</summary>
-internal static class MockStageText
+public static class MockStageText
 {
     private static readonly (string Before, string After)[] DrillPhrasings =
     [

@@ -8,10 +8,10 @@ using Interview.Questions.Scripts;
 namespace Interview.Mocks.Conversation;
 
 /// <summary>The interviewer's view of a design round: the script, the conversation so far, and the documents.</summary>
-internal sealed class Round
+public sealed class Round
 {
     /// <summary>The first stage, in which the candidate asks about the task.</summary>
-    public const int ClarifyStage = 0;
+    internal const int ClarifyStage = 0;
 
     private readonly IReadOnlyDictionary<MockDocument, DocumentText> _documents;
 
@@ -119,7 +119,7 @@ internal sealed class Round
         .FirstOrDefault();
 
     /// <summary>The indexes of the dives or drills that were asked, in that order.</summary>
-    public List<int> ListAsked(CueKind kind) => [.. GetLines(kind).Select(line => line.Cue!.Number).Distinct()];
+    internal List<int> ListAsked(CueKind kind) => [.. GetLines(kind).Select(line => line.Cue!.Number).Distinct()];
 
     public DocumentText GetDocument(MockDocument kind) => _documents.GetValueOrDefault(kind) ?? new("", Number: 0);
 
@@ -130,5 +130,5 @@ internal sealed class Round
         Lines.Where(line => line.Cue is { } cue && moves.Contains(cue.Move));
 
     /// <summary>Whether the interviewer has used this kind of cue on this subject.</summary>
-    public bool HasCue(Cue cue) => GetLines(cue.Move).Any(line => line.Cue!.About == cue.About);
+    internal bool HasCue(Cue cue) => GetLines(cue.Move).Any(line => line.Cue!.About == cue.About);
 }

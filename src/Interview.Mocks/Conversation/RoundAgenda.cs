@@ -7,7 +7,7 @@ namespace Interview.Mocks.Conversation;
 /// <summary>
 /// Moves a round from stage to stage, and picks the open points that the interviewer asks about along the way.
 /// </summary>
-internal static class RoundAgenda
+public static class RoundAgenda
 {
     private const int MidLevelDiveCount = 2;
 
@@ -28,7 +28,7 @@ internal static class RoundAgenda
         new(MockRole.Interviewer, MockEventKind.Asked, $"{new MockPlace(stage, number)}");
 
     /// <summary>The open points of the stage, or of the dive, that may still be asked about at this level.</summary>
-    public static IEnumerable<RubricPoint> ListOpenPoints(Round round)
+    internal static IEnumerable<RubricPoint> ListOpenPoints(Round round)
     {
         var asked = round.GetLines(CueKind.Point).ToList();
         var maxQuestions = round.Session.Level switch

@@ -5,9 +5,9 @@ using Interview.Questions.Mocks;
 namespace Interview.Mocks.Conversation;
 
 /// <summary>Tracks what a candidate has seen of a mock, in other rounds and in ten-minute interviews.</summary>
-internal static class RoundHistory
+public static class RoundHistory
 {
-    public static int CountRoundsWith(Round round, int drill) => CountTimesSeen(
+    internal static int CountRoundsWith(Round round, int drill) => CountTimesSeen(
         round.Bank,
         round.Mock.Slug,
         round.GetDrill(drill),

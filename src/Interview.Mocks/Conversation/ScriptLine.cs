@@ -7,7 +7,7 @@ namespace Interview.Mocks.Conversation;
 /// <param name="When">When to say it.</param>
 /// <param name="Words">The sentence.</param>
 /// <param name="Events">The events to record when the line is used.</param>
-internal sealed record ScriptLine(Cue Cue, string When, string Words, NewMockEvent[] Events)
+public sealed record ScriptLine(Cue Cue, string When, string Words, NewMockEvent[] Events)
 {
     /// <summary>The line's identifier in forms, which makes a double click idempotent.</summary>
     public string Key => $"{Cue.Move}:{Cue.About}";

@@ -8,7 +8,7 @@ namespace Interview.Mocks.Conversation;
 /// <param name="Stage">The stage's index.</param>
 /// <param name="Words">The text, or empty for a silent cue or a fix submitted through the form.</param>
 /// <param name="Cue">Why the interviewer said it; null for the candidate's lines.</param>
-internal sealed record TranscriptLine(MockEvent Event, TimeSpan At, int Stage, string Words, Cue? Cue)
+public sealed record TranscriptLine(MockEvent Event, TimeSpan At, int Stage, string Words, Cue? Cue)
 {
     /// <summary>The event number, used in links to the line.</summary>
     public int Number => Event.Number;

@@ -6,7 +6,7 @@ using Interview.Simulation.Designs;
 namespace Interview.Mocks.Designs;
 
 /// <summary>Writes a whiteboard's JSON, with no more than a user draws.</summary>
-internal static class BoardWriter
+public static class BoardWriter
 {
     private const int BoxWidth = 132;
     private const int BoxHeight = 66;
@@ -18,7 +18,7 @@ internal static class BoardWriter
         [new("run.copies.b2", "1"), new("run.shards.b3", "1"), new("run.copies.b3", "1")]);
 
     /// <summary>Draws chains of labels, such as <c>Browser -> API -> Postgres</c>.</summary>
-    public static string Write(IEnumerable<string> chains, string? answer, Func<string, string?>? getShape = null)
+    internal static string Write(IEnumerable<string> chains, string? answer, Func<string, string?>? getShape = null)
     {
         var paths = chains.Select(chain => chain.Split("->", StringSplitOptions.TrimEntries)).ToList();
         var labels = paths.SelectMany(path => path).Distinct(StringComparer.Ordinal).ToList();
@@ -42,7 +42,7 @@ internal static class BoardWriter
         string GetId(string label) => $"b{labels.IndexOf(label) + 1}";
     }
 
-    public static string WriteWorkedDesign(MockWorkload workload) => Write(
+    internal static string WriteWorkedDesign(MockWorkload workload) => Write(
         workload.Worked.Arrows.Select(arrow => $"{arrow.From} -> {arrow.To}"),
         workload.Worked.Choice ?? MockWorkload.LanesAnswer,
         name => workload.Worked.Find(name)?.Kind switch

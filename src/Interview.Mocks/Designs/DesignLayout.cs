@@ -7,7 +7,7 @@ using Interview.Simulation.Designs;
 namespace Interview.Mocks.Designs;
 
 /// <summary>Puts a design's boxes on a grid, for a wide screen and for a phone.</summary>
-internal static class DesignLayout
+public static class DesignLayout
 {
     /// <summary>A design with more boxes shows only those on a path.</summary>
     private const int MaxBoxes = 15;
@@ -17,7 +17,7 @@ internal static class DesignLayout
     private const int BoxHeight = 58;
     private const int MaxNameLength = 26;
 
-    public static List<DesignBox> ListBoxes(DesignModel model)
+    internal static List<DesignBox> ListBoxes(DesignModel model)
     {
         var all = model.Design.Boxes.Where(box => box.SameAs is null).ToList();
         return all.Count <= MaxBoxes ? all : [.. model.Paths.SelectMany(path => path.Stops).Distinct()];

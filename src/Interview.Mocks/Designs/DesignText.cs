@@ -4,12 +4,12 @@ using Interview.Simulation.Designs;
 namespace Interview.Mocks.Designs;
 
 /// <summary>Puts a design's run into plain text. It never calls a design good.</summary>
-internal static class DesignText
+public static class DesignText
 {
-    public const string QuotaAdvice = "Someone else sets that limit, so more machines won't help.";
+    internal const string QuotaAdvice = "Someone else sets that limit, so more machines won't help.";
 
     /// <summary>The worst finding, or else the bottleneck, with its arithmetic.</summary>
-    public static (string Sentence, string Detail) Summarize(DesignModel model, Conditions conditions)
+    internal static (string Sentence, string Detail) Summarize(DesignModel model, Conditions conditions)
     {
         var findings = model.ListFindings(conditions).ToList();
         if (findings.Find(finding => finding.IsFault) is { } fault)
@@ -154,7 +154,7 @@ internal static class DesignText
     }
 
     /// <summary>Leads with the size that an overloaded box needs, unless only a failure overloads it.</summary>
-    public static string DescribeFault(DesignModel model, DesignFinding fault)
+    internal static string DescribeFault(DesignModel model, DesignFinding fault)
     {
         if (fault.Rule == DesignRule.Blocked)
         {
@@ -191,7 +191,7 @@ internal static class DesignText
             : $"{NeedText.DescribeNeed(largest)}. Give it a size, and I'll judge it.";
     }
 
-    public static string FormatWait(DesignModel model, Flow urgent)
+    internal static string FormatWait(DesignModel model, Flow urgent)
     {
         var backlog = BacklogCheck.FindBacklogPath(model.Paths)!.Flow.Backlog!;
         return $"{Prose.FormatNumber(backlog.Items)} ÷ a limit of {Prose.FormatNumber(backlog.Quota)}/s ≈ "

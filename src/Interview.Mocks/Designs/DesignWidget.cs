@@ -11,7 +11,7 @@ namespace Interview.Mocks.Designs;
 /// A query has each box's size, as in <c>shards.b1=4</c>. The sliders' own parameters apply to the selected box.
 /// </remarks>
 /// <param name="getDesign">Returns the design for one of the workload's options.</param>
-internal sealed class DesignWidget(
+public sealed class DesignWidget(
     Workload workload, IReadOnlyList<Capacity> capacities, Func<string?, Design> getDesign)
 {
     private const decimal MinTraffic = 0.05m;

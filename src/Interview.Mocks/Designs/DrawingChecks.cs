@@ -4,7 +4,7 @@ using Interview.Questions.Mocks;
 namespace Interview.Mocks.Designs;
 
 /// <summary>Proves that a round's run tells the tempting design from the worked one, as a user draws them.</summary>
-internal static class DrawingChecks
+public static class DrawingChecks
 {
     public static IEnumerable<Fault> FindFaults(QuestionBank bank) =>
         from mock in bank.Mocks
@@ -14,7 +14,7 @@ internal static class DrawingChecks
             MockSource.MockPath(mock.Slug), mock.Workload!.Line, problem, "Correct the drawing or the flows' words.");
 
     /// <summary>Runs a drawing, and confirms how we read its plain databases and its unnamed requests.</summary>
-    public static DrawingRun Run(QuestionBank bank, MockInterview mock, string drawing)
+    internal static DrawingRun Run(QuestionBank bank, MockInterview mock, string drawing)
     {
         var drawn = DrawingRun.Create(bank, mock, drawing).Drawn;
         var fields = drawn.Model.Paths.Where(path => path.Home is not null && drawn.Undrawn.Contains(path.Flow))
@@ -25,7 +25,7 @@ internal static class DrawingChecks
         return DrawingRun.Create(bank, mock, DrawingFields.Apply(drawing, fields));
     }
 
-    public static IEnumerable<string> ListProblems(QuestionBank bank, MockInterview mock)
+    internal static IEnumerable<string> ListProblems(QuestionBank bank, MockInterview mock)
     {
         var tempting = mock.Workload!.Tempting!;
         var answer = tempting.Choice ?? mock.Workload.Worked.Choice ?? MockWorkload.FifoAnswer;

@@ -7,7 +7,7 @@ namespace Interview.Mocks.Designs;
 
 /// <summary>What a user adds to a drawing for its run: the answer to the task's question, and corrections.</summary>
 /// <remarks>A correction's value has a hash of its box's label, so it stops applying once the box is renamed.</remarks>
-internal static class DrawingFields
+public static class DrawingFields
 {
     /// <summary>Precedes a field's name in a form.</summary>
     public const string Prefix = "run.";
@@ -21,7 +21,7 @@ internal static class DrawingFields
     private const int LabelHashLength = 8;
 
     /// <summary>Overlays posted fields on a board's JSON. Later ones win, and invalid ones have no effect.</summary>
-    public static string Apply(string drawing, IEnumerable<KeyValuePair<string, string>> fields)
+    internal static string Apply(string drawing, IEnumerable<KeyValuePair<string, string>> fields)
     {
         var run = new Dictionary<string, string?>(Whiteboard.Parse(drawing).Confirmations, StringComparer.Ordinal);
         foreach (var (name, value) in fields.Where(field => field.Key.StartsWith(Prefix, StringComparison.Ordinal)))
@@ -77,7 +77,7 @@ internal static class DrawingFields
     }
 
     /// <summary>Hashes all that a run reads: the boxes, arrows, and notes, without positions, and the setup.</summary>
-    public static string Hash(Whiteboard board, object? setup)
+    internal static string Hash(Whiteboard board, object? setup)
     {
         var labels = board.Arrows.Select(arrow => $"{arrow.From.Id} {arrow.To.Id} {arrow.Text}");
         var notes = board.Texts.Select(text => text.Name).Concat(labels).Order(StringComparer.Ordinal);
@@ -85,7 +85,7 @@ internal static class DrawingFields
     }
 
     /// <summary>The hash that was stored up to data format 7.</summary>
-    public static string HashWithoutNotes(Whiteboard board, object? setup) => Hash(new
+    internal static string HashWithoutNotes(Whiteboard board, object? setup) => Hash(new
     {
         Boxes = board.Boxes.Select(box => $"{box.Id} {box.Shape} {box.Name}").Order(StringComparer.Ordinal),
         Arrows = board.Arrows.Select(arrow => $"{arrow.From.Id} {arrow.To.Id}").Order(StringComparer.Ordinal),

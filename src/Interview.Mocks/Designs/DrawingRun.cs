@@ -10,7 +10,7 @@ namespace Interview.Mocks.Designs;
 /// Only a hot key, a blocked queue, an overloaded single server, and a missing CDN fail. A flow whose result depends on
 /// a guess is left out, and asked about. One that isn't drawn is reported as untested.
 /// </remarks>
-internal sealed class DrawingRun
+public sealed class DrawingRun
 {
     private const int MaxGuesses = 6;
     private const int MaxBoxes = 80;
@@ -232,7 +232,7 @@ internal sealed class DrawingRun
     }
 }
 
-internal enum DrawingOutcome
+public enum DrawingOutcome
 {
     /// <summary>We need to know more. It isn't a miss.</summary>
     Unread,

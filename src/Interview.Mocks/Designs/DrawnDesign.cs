@@ -7,9 +7,9 @@ using Interview.Simulation.Designs;
 namespace Interview.Mocks.Designs;
 
 /// <summary>A drawing as a design: our reading of it, with the user's answer and corrections.</summary>
-internal sealed partial class DrawnDesign
+public sealed partial class DrawnDesign
 {
-    public const int MaxCount = 100_000;
+    internal const int MaxCount = 100_000;
 
     private readonly IReadOnlyList<Capacity> _capacities;
     private readonly Design _unrouted;
@@ -68,13 +68,13 @@ internal sealed partial class DrawnDesign
     public List<Flow> Undrawn => field ??= [.. Model.Paths.Where(path => !IsDrawn(path)).Select(path => path.Flow)];
 
     /// <summary>Parses a number of shards or copies. Anything else, including 0, leaves the count open.</summary>
-    public static int? ParseCount(string? text) =>
+    internal static int? ParseCount(string? text) =>
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var count) && count > 0 ? count : null;
 
     public string? GetField(string name) => Board.Confirmations.GetValueOrDefault(name);
 
     /// <summary>A correction, or else the answer about a plain database, which lasts until the drawing says.</summary>
-    public DesignBox? FindCorrectedKind(DesignBox box)
+    internal DesignBox? FindCorrectedKind(DesignBox box)
     {
         var answer = Unstated.Contains(box) ? GetField(DrawingFields.GetShardedField(box)) : null;
         var value = GetField(DrawingFields.GetKindField(box)) ?? answer;
@@ -90,16 +90,16 @@ internal sealed partial class DrawnDesign
             : null;
 
     /// <summary>Lists the homes that we'd have to guess between, the likeliest first.</summary>
-    public List<DesignBox> ListGuesses(Flow flow) => FindChosenHome(flow) is null && flow.Source is null
+    internal List<DesignBox> ListGuesses(Flow flow) => FindChosenHome(flow) is null && flow.Source is null
         ? new PathFinder(Workload, _unrouted, flow).ListHomes()
         : [];
 
     /// <summary>Routes all flows through the boxes, without sizes.</summary>
     /// <param name="homes">Replaces the homes of some flows. Null leaves a flow out.</param>
-    public DesignModel Route(Dictionary<Flow, DesignBox?> homes) => Route(_unrouted, homes);
+    internal DesignModel Route(Dictionary<Flow, DesignBox?> homes) => Route(_unrouted, homes);
 
     /// <summary>Whether a database would be overloaded as one server, where sharding would help.</summary>
-    public bool NeedsShards(DesignBox database)
+    internal bool NeedsShards(DesignBox database)
     {
         var single = ApplyDrawnSize(database with { IsSingleServer = true }, BoxesAsRead);
         var design = _unrouted with { Boxes = [.. _unrouted.Boxes.Select(box => box.Id == single.Id ? single : box)] };

@@ -5,7 +5,7 @@ namespace Interview.Mocks.Designs;
 
 /// <summary>What a round's run says about one request, or about a drawing that can't run.</summary>
 /// <param name="Detail">The arithmetic behind the sentence, about the same box.</param>
-internal sealed record FlowResult(
+public sealed record FlowResult(
     DrawingOutcome Outcome, string Headline, string Sentence, string Detail, string AdviceTitle, string Advice)
 {
     public RoutedFlow? Path { get; init; }
@@ -26,13 +26,13 @@ internal sealed record FlowResult(
     /// <summary>The database of which we ask whether it's sharded, if any.</summary>
     public DesignBox? AsksAboutShards { get; init; }
 
-    public static FlowResult Unread(string question, string sentence, string advice) =>
+    internal static FlowResult Unread(string question, string sentence, string advice) =>
         new(DrawingOutcome.Unread, question, sentence, Detail: "", "We won't guess", advice);
 
-    public static FlowResult Untested(string question, string sentence, string advice) =>
+    internal static FlowResult Untested(string question, string sentence, string advice) =>
         Unread(question, sentence, advice) with { AdviceTitle = "Not tested", IsUntested = true };
 
-    public static FlowResult Fit(DesignModel model, RoutedFlow path)
+    internal static FlowResult Fit(DesignModel model, RoutedFlow path)
     {
         var loads = model.AtPeak.Boxes.Where(result => path.Stops.Contains(result.Box)).ToList();
         var fit = new FlowResult(
@@ -69,7 +69,7 @@ internal sealed record FlowResult(
         };
     }
 
-    public static FlowResult Fail(DesignModel model, DesignFinding fault)
+    internal static FlowResult Fail(DesignModel model, DesignFinding fault)
     {
         var box = fault.Box!;
         var load = model.AtPeak.Boxes.FirstOrDefault(result => result.Box == box)?.Best;

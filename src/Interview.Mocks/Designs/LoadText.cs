@@ -4,12 +4,12 @@ using Interview.Simulation.Designs;
 namespace Interview.Mocks.Designs;
 
 /// <summary>Formats loads, sizes, and the arithmetic of a limit.</summary>
-internal static class LoadText
+public static class LoadText
 {
     /// <summary>A term below this share of its sum is left out of the arithmetic.</summary>
     private const double MinTermShare = 1.0 / 30;
 
-    public static string GetSizeUnit(DesignBox box) => box.Kind switch
+    internal static string GetSizeUnit(DesignBox box) => box.Kind switch
     {
         BoxKind.Service => "machine",
         BoxKind.Queue => "partition",
@@ -31,7 +31,7 @@ internal static class LoadText
         return Prose.FormatCount(Math.Round(seconds / length), unit);
     }
 
-    public static string FormatPercent(double share) =>
+    internal static string FormatPercent(double share) =>
         share < 0.01 ? "under 1%" : $"{Prose.FormatNumber(Math.Round(100 * share))}%";
 
     public static string FormatAmount(LoadUnit unit, double amount) => (unit, amount) switch
@@ -44,7 +44,7 @@ internal static class LoadText
         _ => Prose.FormatNumber(amount),
     };
 
-    public static string FormatLimit(DesignBox box, BoxLoad load)
+    internal static string FormatLimit(DesignBox box, BoxLoad load)
     {
         var limit = load.Tightest;
         var batched = load.IsBatched ? " batched" : "";

@@ -7,7 +7,7 @@ namespace Interview.Mocks.Designs;
 /// <summary>A run of the candidate's drawing. It's stored as words, so later capacities don't change it.</summary>
 /// <param name="Result">The worst finding or the bottleneck, and then its arithmetic.</param>
 /// <param name="Unjudged">A line for each thing that the run didn't judge.</param>
-internal sealed record RecordedRun(string Result, string Unjudged)
+public sealed record RecordedRun(string Result, string Unjudged)
 {
     private const string Separator = "\n\n";
     private const string FailureTag = "failed";
@@ -34,7 +34,7 @@ internal sealed record RecordedRun(string Result, string Unjudged)
         round.GetLines(CueKind.DesignRun).LastOrDefault()?.Cue is { } cue && IsFailure(cue);
 
     /// <summary>A run's cue holds the drawing's hash, followed by a tag if the run failed.</summary>
-    public static bool IsFailure(Cue cue) => cue.Subjects is [_, FailureTag];
+    internal static bool IsFailure(Cue cue) => cue.Subjects is [_, FailureTag];
 
     /// <summary>Runs the stored drawing. If the result is the same, only the drawing's hash is recorded.</summary>
     public static NewMockEvent[] Record(Round round)

@@ -9,7 +9,7 @@ using OpenQuestion = Interview.Questions.Kinds.Open.OpenQuestion;
 namespace Interview.Mocks.Listening;
 
 /// <summary>Finds an answer's closest passage for each rubric point, without judging whether it's correct.</summary>
-internal sealed class AnswerListener(QuestionBank bank, string answer)
+public sealed class AnswerListener(QuestionBank bank, string answer)
 {
     /// <summary>More than anyone writes in an interview.</summary>
     private const int MaxPassages = 1000;
@@ -36,7 +36,7 @@ internal sealed class AnswerListener(QuestionBank bank, string answer)
     }
 
     /// <summary>One suggestion for each point of the question's rubric.</summary>
-    public ImmutableArray<PointSuggestion> Suggest(OpenQuestion question)
+    internal ImmutableArray<PointSuggestion> Suggest(OpenQuestion question)
     {
         var rubric = question.Rubric.Select(point => point.Text.Plain);
         var stages = from mock in bank.Mocks
@@ -94,7 +94,7 @@ internal sealed class AnswerListener(QuestionBank bank, string answer)
     }
 
     /// <summary>Whether the answer seems to make a point, which takes more than a passage on its subject.</summary>
-    public bool Detects(MockInterview mock, RubricPoint point)
+    internal bool Detects(MockInterview mock, RubricPoint point)
     {
         var script = bank.Scripts.GetScript(mock);
         if (!point.Numbers.IsEmpty && point.Numbers.All(number => FindEstimate(script, number) is not null))
@@ -159,4 +159,4 @@ internal sealed class AnswerListener(QuestionBank bank, string answer)
 /// <summary>The two texts to compare for a rubric point.</summary>
 /// <param name="Passage">The answer's closest passage, or null if none is related.</param>
 /// <param name="Model">How a strong candidate makes the point, if the rubric says.</param>
-internal sealed record PointSuggestion(string? Passage, string? Model);
+public sealed record PointSuggestion(string? Passage, string? Model);

@@ -10,7 +10,7 @@ namespace Interview.Mocks.Listening;
 /// Detects which rubric points a candidate's text seems to make. The candidate can override the result.
 /// </summary>
 /// <remarks>It's thread-safe, and shared by all rounds of a mock.</remarks>
-internal sealed class Listener
+public sealed class Listener
 {
     /// <summary>How many consecutive sentences can make a point together.</summary>
     private const int WindowSentences = 3;
@@ -56,7 +56,7 @@ internal sealed class Listener
 
     /// <summary>Sorts passages by how close they are to a point, the closest first.</summary>
     /// <remarks>Word vectors find the topic but can't tell right from wrong, so they only count here.</remarks>
-    public IEnumerable<T> Rank<T>(RubricPoint point, IEnumerable<T> passages, Func<T, Utterance> getText)
+    internal IEnumerable<T> Rank<T>(RubricPoint point, IEnumerable<T> passages, Func<T, Utterance> getText)
     {
         var meaning = _vectors.Embed($"{point.Text} {point.Model}".ToLowerInvariant());
         return from passage in passages
@@ -69,15 +69,15 @@ internal sealed class Listener
     }
 
     /// <summary>Whether a text shares any vocabulary with a point.</summary>
-    public bool IsRelated(RubricPoint point, Utterance text) => ScoreSharedWords(point, text) > 0;
+    internal bool IsRelated(RubricPoint point, Utterance text) => ScoreSharedWords(point, text) > 0;
 
     /// <summary>Splits a message or a document into passages that can be read at a glance.</summary>
-    public static IEnumerable<Utterance> SplitPassages(Utterance text) => PassageSplitter.SplitPassages(text);
+    internal static IEnumerable<Utterance> SplitPassages(Utterance text) => PassageSplitter.SplitPassages(text);
 
-    public static bool IsKeywordList(Utterance text) => KeywordLists.IsMatch(text);
+    internal static bool IsKeywordList(Utterance text) => KeywordLists.IsMatch(text);
 
     /// <summary>Whether a sentence is a question, or reports one: "I'd ask how many replicas there are".</summary>
-    public static bool IsAsking(Utterance sentence) =>
+    internal static bool IsAsking(Utterance sentence) =>
         sentence.IsQuestion || sentence.Stems.Take(ReportedQuestionWords).Contains("ask", StringComparer.Ordinal);
 
     private static bool IsAffirmed(PhraseMatch match) => match.IsNegative

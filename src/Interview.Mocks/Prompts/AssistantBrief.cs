@@ -9,7 +9,7 @@ namespace Interview.Mocks.Prompts;
 /// <summary>Writes the brief with which the candidate's own AI assistant conducts a round.</summary>
 /// <remarks>It leaves out the drills, so the assistant can't give them away.</remarks>
 /// <param name="roomUrl">The absolute URL of the round's room.</param>
-internal sealed class AssistantBrief(Round round, string roomUrl)
+public sealed class AssistantBrief(Round round, string roomUrl)
 {
     private const string Rules = """
         ## How to conduct it

@@ -5,7 +5,7 @@ using Interview.Mocks.Solo;
 namespace Interview.Mocks.Prompts;
 
 /// <summary>Writes the drawing and its runs, for the candidate to paste into their assistant's chat.</summary>
-internal static class AssistantUpdate
+public static class AssistantUpdate
 {
     public static string Write(SoloRound solo) => PromptText.JoinSections(
         ("My drawing", PromptText.DescribeDrawing(solo.Round)),

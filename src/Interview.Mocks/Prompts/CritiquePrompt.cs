@@ -6,12 +6,12 @@ using Interview.Mocks.Solo;
 namespace Interview.Mocks.Prompts;
 
 /// <summary>Asks an assistant for its opinion of a round. It includes no name or account.</summary>
-internal static class CritiquePrompt
+public static class CritiquePrompt
 {
     /// <summary>A text with this sentence is our prompt, not a reply.</summary>
     public const string Request = "Write three to five comments of at most 60 words each, the most important first.";
 
-    public const string Instructions = $"""
+    internal const string Instructions = $"""
         {Request}
         Say what would break in my design, what I got wrong, and what to do instead. Don't fault me for questions that
         weren't asked. The app's results are final, and you haven't run anything. End with one sentence of opinion: at

@@ -7,7 +7,7 @@ using Interview.Mocks.Whiteboards;
 namespace Interview.Mocks.Prompts;
 
 /// <summary>Asks a model to respond to a spoken answer, within 1,500 words. It includes no name or account.</summary>
-internal sealed class FollowUpPrompt(StepState state)
+public sealed class FollowUpPrompt(StepState state)
 {
     private const int MaxReplyTokens = 4000;
     private const int MaxAnswerWords = 700;

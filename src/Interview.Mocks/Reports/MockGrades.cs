@@ -61,9 +61,9 @@ public sealed class MockGrades
     /// <summary>
     /// Returns the grade that counts: the interviewer's if there is one, or else the candidate's own.
     /// </summary>
-    public static bool? GetEffectiveGrade(bool? candidate, bool? interviewer) => interviewer ?? candidate;
+    internal static bool? GetEffectiveGrade(bool? candidate, bool? interviewer) => interviewer ?? candidate;
 
     /// <summary>Totals the grades, ignoring ungraded points.</summary>
-    public static Tally Sum(IEnumerable<bool?> marks) =>
+    internal static Tally Sum(IEnumerable<bool?> marks) =>
         Tally.Of(marks.OfType<bool>().Select(isMet => isMet ? 1.0 : 0.0));
 }

@@ -20,9 +20,9 @@ public sealed record MockReport(
     ImmutableArray<ReportedStage> Stages,
     IReadOnlyDictionary<MockDocument, DocumentText> Papers)
 {
-    internal Round Round { get; init; } = null!;
+    public Round Round { get; init; } = null!;
 
-    internal ReviewLog Log => field ??= new(Session.Events);
+    public ReviewLog Log => field ??= new(Session.Events);
 
     /// <summary>Whether the bank still has the mock, so that the report can link to it.</summary>
     public bool IsInBank { get; init; }

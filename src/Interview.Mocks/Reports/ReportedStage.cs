@@ -59,7 +59,7 @@ public sealed record ReportedPoint(
 public sealed record ThrownDrill(MockPrompt Prompt, string Words)
 {
     /// <summary>The first fix that the candidate chose, if any.</summary>
-    internal FixChoice? Fix { get; init; }
+    public FixChoice? Fix { get; init; }
 }
 
 /// <summary>A claim about the candidate's own design that does not hold.</summary>

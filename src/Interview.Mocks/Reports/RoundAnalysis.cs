@@ -9,7 +9,7 @@ namespace Interview.Mocks.Reports;
 /// Requests can share it while the round is unchanged. Each passes in its own copy of the round, which takes far more
 /// memory than the result. Concurrent requests may both compute it, with the same result.
 /// </remarks>
-internal sealed class RoundAnalysis
+public sealed class RoundAnalysis
 {
     private IReadOnlyList<ImmutableArray<PointSuggestion>>? _suggestions;
 

@@ -4,7 +4,7 @@ using System.Text.Json.Serialization;
 namespace Interview.Mocks.Rounds;
 
 /// <summary>The stored form of an event's payload. Computed properties are left out.</summary>
-internal static class EventJson
+public static class EventJson
 {
     private static readonly JsonSerializerOptions Options = new(JsonSerializerDefaults.Web)
     {
@@ -12,7 +12,7 @@ internal static class EventJson
         Converters = { new JsonStringEnumConverter() },
     };
 
-    public static string Write<T>(T payload) => JsonSerializer.Serialize(payload, Options);
+    internal static string Write<T>(T payload) => JsonSerializer.Serialize(payload, Options);
 
     public static T Read<T>(string json) => JsonSerializer.Deserialize<T>(json, Options)!;
 }

@@ -1,7 +1,7 @@
 namespace Interview.Mocks.Rounds;
 
 /// <summary>Labels interview and question levels with job titles.</summary>
-internal static class LevelLabels
+public static class LevelLabels
 {
     /// <summary>Gets the label for use in a sentence, such as <c>mid-level</c>.</summary>
     public static string GetInlineLabel(InterviewLevel level) => level switch

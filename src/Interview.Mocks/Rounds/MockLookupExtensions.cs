@@ -4,7 +4,7 @@ using Interview.Questions.Mocks;
 namespace Interview.Mocks.Rounds;
 
 /// <summary>Looks up a mock interview's content by position.</summary>
-internal static class MockLookupExtensions
+public static class MockLookupExtensions
 {
     /// <summary>The question at a position, or null.</summary>
     public static MockPrompt? FindPrompt(this MockInterview mock, MockPlace? place) =>

@@ -8,7 +8,7 @@ namespace Interview.Mocks.Rounds;
 /// <param name="Number">The zero-based index within the stage.</param>
 public sealed record MockPlace(int Stage, int Number)
 {
-    internal static MockPlace Of(RubricPoint point) => new(point.Stage, point.Number);
+    public static MockPlace Of(RubricPoint point) => new(point.Stage, point.Number);
 
     /// <summary>Parses a position such as <c>3.1</c>, or returns null if the text is invalid.</summary>
     public static MockPlace? Read(string text)

@@ -3,7 +3,7 @@ using Interview.Questions.Mocks;
 namespace Interview.Mocks.Rounds;
 
 /// <summary>The planned durations of a mock interview's stages.</summary>
-internal static class StageDurations
+public static class StageDurations
 {
     /// <summary>How long an interview can last, in minutes.</summary>
     public static readonly IReadOnlyList<int> Lengths = [25, 45, 60];

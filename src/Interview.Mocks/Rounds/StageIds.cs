@@ -3,7 +3,7 @@ using Interview.Questions.Mocks;
 namespace Interview.Mocks.Rounds;
 
 /// <summary>Identifies the stages of mock interviews.</summary>
-internal static class StageIds
+public static class StageIds
 {
     /// <summary>The stage's name in URLs, such as <c>deep-dive</c>.</summary>
     public static string GetSlug(MockStage stage) => stage.Name.Replace(' ', '-').ToLowerInvariant();

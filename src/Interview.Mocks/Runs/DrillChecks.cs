@@ -8,7 +8,7 @@ using Interview.Simulation.Scenarios;
 namespace Interview.Mocks.Runs;
 
 /// <summary>Proves each drill's prediction and the outcome of each fix, as its widget shows it.</summary>
-internal static class DrillChecks
+public static class DrillChecks
 {
     public static IEnumerable<Fault> FindFaults(QuestionBank bank) =>
         from mock in bank.Mocks

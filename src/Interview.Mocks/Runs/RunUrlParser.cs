@@ -3,7 +3,7 @@ using Interview.Simulation.Scenarios;
 namespace Interview.Mocks.Runs;
 
 /// <summary>Parses a run's scenario and settings, such as <c>hot-key?k=10</c>.</summary>
-internal static class RunUrlParser
+public static class RunUrlParser
 {
     /// <summary>The scenario and its settings, or null if there's no such scenario.</summary>
     public static (IScenario Scenario, Settings Settings)? Parse(string address)

@@ -8,7 +8,7 @@ using Interview.Questions.Scripts;
 namespace Interview.Mocks.Runs;
 
 /// <summary>Creates the widgets that show runs in a round's conversation.</summary>
-internal sealed class RunWidgetFactory(QuestionBank bank, SituationRunCache runs)
+public sealed class RunWidgetFactory(QuestionBank bank, SituationRunCache runs)
 {
     /// <summary>Creates the widget for a run, or returns null if the scenario doesn't exist.</summary>
     /// <param name="address">The scenario and its settings, such as <c>hot-key?k=10</c>.</param>

@@ -6,7 +6,7 @@ using Interview.Questions.Scripts;
 namespace Interview.Mocks.Runs;
 
 /// <summary>Checks that a drill with <c>slots</c> fills exactly those that its runs have.</summary>
-internal static class SlotChecks
+public static class SlotChecks
 {
     public static IEnumerable<Fault> FindFaults(QuestionBank bank) =>
         from mock in bank.Mocks
@@ -15,7 +15,7 @@ internal static class SlotChecks
         select fault;
 
     /// <summary>The slots of a drill's run, and of its fixes' runs.</summary>
-    public static IEnumerable<Slot> ListSlots(MockPrompt prompt, MockDrill drill) =>
+    internal static IEnumerable<Slot> ListSlots(MockPrompt prompt, MockDrill drill) =>
         ScenarioSlots.ListAll(drill.Options.Select(option => option.Run).Prepend(prompt.Run).OfType<string>());
 
     private static IEnumerable<Fault> FindFaults(string path, MockPrompt prompt, MockDrill drill)

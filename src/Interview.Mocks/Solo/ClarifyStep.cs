@@ -6,7 +6,7 @@ using Interview.Questions.Scripts;
 namespace Interview.Mocks.Solo;
 
 /// <summary>The candidate's questions about the task, and the requirements that they've found.</summary>
-internal sealed class ClarifyStep(SoloRound solo)
+public sealed class ClarifyStep(SoloRound solo)
 {
     public const int MaxQuestions = 100;
 
@@ -43,7 +43,7 @@ internal sealed class ClarifyStep(SoloRound solo)
         .DistinctBy(fact => fact.Says, StringComparer.Ordinal)
         .Select(fact => new Requirement(fact.Name ?? Prose.Capitalize(fact.Id.Replace('-', ' ')), fact.Says));
 
-    public QuestionAsked Ask(string text)
+    internal QuestionAsked Ask(string text)
     {
         var match = _script.Understand(text, Questions.LastOrDefault()?.Text ?? "");
         var reply = string.Join(' ', match.Answers.Select(GetReply).Distinct(StringComparer.Ordinal));
@@ -61,7 +61,7 @@ internal sealed class ClarifyStep(SoloRound solo)
     }
 
     /// <summary>Answers one of the <see cref="Offers"/>, or returns null for any other ID.</summary>
-    public QuestionAsked? Choose(string id) => Offers
+    internal QuestionAsked? Choose(string id) => Offers
         .Where(intent => intent.Id == id)
         .Select(intent => new QuestionAsked($"I mean {intent.Means}.", GetReply(intent), [id], Offered: []))
         .FirstOrDefault();

@@ -4,7 +4,7 @@ using Interview.Mocks.Designs;
 namespace Interview.Mocks.Solo;
 
 /// <summary>The candidate's drawing, and its runs.</summary>
-internal sealed class DesignStep(StepState state)
+public sealed class DesignStep(StepState state)
 {
     public ImmutableArray<DesignRan> Runs { get; } = [.. state.Events.OfType<DesignRan>()];
 

@@ -6,7 +6,7 @@ using Interview.Questions.Scripts;
 namespace Interview.Mocks.Solo;
 
 /// <summary>Finds the box of the candidate's drawing that a drill is about.</summary>
-internal static class DrillLocation
+public static class DrillLocation
 {
     /// <summary>Returns null unless one box stands out, because marking the wrong one would mislead.</summary>
     public static BoardLabel? FindBox(Round round, int drill)

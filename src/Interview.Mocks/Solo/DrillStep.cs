@@ -6,7 +6,7 @@ using Interview.Questions.Scripts;
 namespace Interview.Mocks.Solo;
 
 /// <summary>Half of a drill: the prediction, which has one try, or the fix, which can be tried again.</summary>
-internal sealed class DrillStep(StepState state)
+public sealed class DrillStep(StepState state)
 {
     private const int MaxWrongFixes = 3;
 
@@ -73,7 +73,7 @@ internal sealed class DrillStep(StepState state)
         new(state.Step.Index, Script.Options.First(fix => fix.Text == option), Script.Run);
 
     /// <summary>Returns null unless the position is that of an option that hasn't been tried.</summary>
-    public OptionChosen? Choose(int position)
+    internal OptionChosen? Choose(int position)
     {
         var option = Options.ElementAtOrDefault(position);
         return option is null || FindTry(option) >= 0 ? null : new OptionChosen(option, option == RightOption);

@@ -5,7 +5,7 @@ using Interview.Questions.Scripts;
 namespace Interview.Mocks.Solo;
 
 /// <summary>The numbers that the candidate estimates, all at once.</summary>
-internal sealed class EstimateStep(StepState state)
+public sealed class EstimateStep(StepState state)
 {
     private static readonly GivenEstimate Blank = new(Text: "", Value: null, EstimateVerdict.Skipped);
 
@@ -50,6 +50,6 @@ internal sealed class EstimateStep(StepState state)
     public static string GetLabel(ExpectedNumber number) =>
         number.Label ?? $"{Prose.Capitalize(number.Of)} ({number.Unit})";
 
-    public EstimatesChecked Check(IReadOnlyList<string> texts) =>
+    internal EstimatesChecked Check(IReadOnlyList<string> texts) =>
         new([.. Numbers.Select((number, index) => GivenEstimate.Read(number, texts.ElementAtOrDefault(index) ?? ""))]);
 }

@@ -6,14 +6,14 @@ namespace Interview.Mocks.Solo;
 
 /// <summary>What the candidate typed for an estimate. The member names are persisted.</summary>
 /// <param name="Value">Its value in the estimate's unit, or null if it's blank or unreadable.</param>
-internal sealed record GivenEstimate(string Text, double? Value, EstimateVerdict Verdict)
+public sealed record GivenEstimate(string Text, double? Value, EstimateVerdict Verdict)
 {
     public bool IsRight => Verdict == EstimateVerdict.InRange;
 
     public bool IsUnreadable => Value is null && Text.Length > 0;
 
     /// <summary>Reads an estimate, and checks it against its range.</summary>
-    public static GivenEstimate Read(ExpectedNumber expected, string text)
+    internal static GivenEstimate Read(ExpectedNumber expected, string text)
     {
         var value = EstimateCalculator.Calculate(text, expected.Unit, EstimateStep.GetLabel(expected));
         if (value is null)
@@ -31,7 +31,7 @@ internal sealed record GivenEstimate(string Text, double? Value, EstimateVerdict
 }
 
 /// <summary>The member names are persisted.</summary>
-internal enum EstimateVerdict
+public enum EstimateVerdict
 {
     Skipped,
     InRange,

@@ -1,7 +1,7 @@
 namespace Interview.Mocks.Solo;
 
 /// <summary>What the candidate says that they said. It's never added to the <see cref="SoloScore"/>.</summary>
-internal sealed class OwnAccount(SoloRound solo)
+public sealed class OwnAccount(SoloRound solo)
 {
     private const int MaxWeakest = 3;
 

@@ -6,7 +6,7 @@ namespace Interview.Mocks.Solo;
 /// <summary>A row of a solo round's report.</summary>
 /// <param name="Marks">Whether each of its parts was right. Empty if it isn't scored.</param>
 /// <param name="Opens">The step that it links to, or null if nothing was answered in it.</param>
-internal sealed record ReportRow(string Name, ImmutableArray<bool> Marks, SoloStep? Opens)
+public sealed record ReportRow(string Name, ImmutableArray<bool> Marks, SoloStep? Opens)
 {
     /// <summary>The topic of its miss, if any.</summary>
     public string? Topic { get; init; }

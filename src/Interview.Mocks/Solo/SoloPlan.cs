@@ -5,7 +5,7 @@ namespace Interview.Mocks.Solo;
 
 /// <summary>The steps of a solo round. They're stored at the start, which fixes the score's total.</summary>
 /// <param name="IsRepeat">Whether the candidate had seen any of this mock's answers in an earlier round.</param>
-internal sealed record SoloPlan(SoloMode Mode, ImmutableArray<SoloStep> Steps, bool IsRepeat)
+public sealed record SoloPlan(SoloMode Mode, ImmutableArray<SoloStep> Steps, bool IsRepeat)
 {
     private const int MaxPoints = 3;
 
@@ -25,7 +25,7 @@ internal sealed record SoloPlan(SoloMode Mode, ImmutableArray<SoloStep> Steps, b
         return new SoloPlan(mode, [.. steps], isRepeat);
     }
 
-    public static IEnumerable<int> PickAssistantDives(Round round) =>
+    internal static IEnumerable<int> PickAssistantDives(Round round) =>
         RoundAgenda.ListDives(round).Take(ScaleToLength(round, round.Script.Dives.Length));
 
     /// <summary>Lists the steps before Defend, from the stage that the round has reached.</summary>
@@ -135,7 +135,7 @@ internal sealed record SoloPlan(SoloMode Mode, ImmutableArray<SoloStep> Steps, b
 }
 
 /// <summary>The member names are persisted.</summary>
-internal enum SoloMode
+public enum SoloMode
 {
     Alone,
 

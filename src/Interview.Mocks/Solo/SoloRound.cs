@@ -6,7 +6,7 @@ using Interview.Questions.Mocks;
 namespace Interview.Mocks.Solo;
 
 /// <summary>A round that's taken step by step, without a partner. Its state follows from its events alone.</summary>
-internal sealed class SoloRound
+public sealed class SoloRound
 {
     private SoloRound(Round round, SoloPlan plan, ImmutableArray<StepEvent> events)
     {
@@ -93,10 +93,10 @@ internal sealed class SoloRound
         return isRunning || !MissedSteps.Any() ? [] : [ToMockEvent(new RedoStarted(isFromToday))];
     }
 
-    public SoloRound With(IEnumerable<StepEvent> events) => new(Round, Plan, [.. Events, .. events]);
+    internal SoloRound With(IEnumerable<StepEvent> events) => new(Round, Plan, [.. Events, .. events]);
 
     /// <summary>The name under which the progress bar groups a step.</summary>
-    public string GetSection(SoloStep step) => step.Kind switch
+    internal string GetSection(SoloStep step) => step.Kind switch
     {
         StepKind.Clarify => MockPlan.Clarify,
         StepKind.Brief => "Brief",

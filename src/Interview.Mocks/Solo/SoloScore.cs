@@ -6,7 +6,7 @@ namespace Interview.Mocks.Solo;
 /// The first tries of a round or a part of it: each estimate, each prediction, and each fix. Whatever was
 /// skipped or not reached is missed.
 /// </summary>
-internal sealed class SoloScore(IEnumerable<StepState> steps)
+public sealed class SoloScore(IEnumerable<StepState> steps)
 {
     /// <summary>Whether each was right.</summary>
     public ImmutableArray<bool> Results { get; } = [.. steps.SelectMany(ListResults)];

@@ -1,7 +1,7 @@
 namespace Interview.Mocks.Solo;
 
 /// <summary>A round as questions and answers, for readers who weren't there: an assistant, or a shared link.</summary>
-internal static class SoloTranscript
+public static class SoloTranscript
 {
     public static IEnumerable<(string Question, string Answer)> List(SoloRound solo) =>
         solo.Steps.Where(state => state.IsTried).SelectMany(List);

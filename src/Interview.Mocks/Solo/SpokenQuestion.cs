@@ -8,7 +8,7 @@ namespace Interview.Mocks.Solo;
 /// <summary>A question that's answered aloud, from the mock's script or, without one, from its own text.</summary>
 /// <param name="Name">Its row in the report.</param>
 /// <param name="Checks">What a strong answer says, one thing each.</param>
-internal sealed record SpokenQuestion(string Name, string Ask, ImmutableArray<string> Checks, int Minutes = 2)
+public sealed record SpokenQuestion(string Name, string Ask, ImmutableArray<string> Checks, int Minutes = 2)
 {
     public string? Topic { get; init; }
 
@@ -85,4 +85,4 @@ internal sealed record SpokenQuestion(string Name, string Ask, ImmutableArray<st
     }
 }
 
-internal sealed record FollowUp(string Ask, string Answer);
+public sealed record FollowUp(string Ask, string Answer);

@@ -4,7 +4,7 @@ using Interview.Playback.Drawing;
 namespace Interview.Mocks.Solo;
 
 /// <summary>A question that's answered aloud. The candidate checks what they said, and nothing judges it.</summary>
-internal sealed class SpokenStep(StepState state)
+public sealed class SpokenStep(StepState state)
 {
     private readonly AnswerChecked? _check = state.Events.OfType<AnswerChecked>().FirstOrDefault();
 
@@ -62,7 +62,7 @@ internal sealed class SpokenStep(StepState state)
 
     /// <summary>Records the checks, and chooses the follow-up, so that a model's late reply can't change it.</summary>
     /// <param name="options">The positions of the checked options. The red flag follows the checks.</param>
-    public AnswerChecked Check(ImmutableArray<int> options, StepAction action)
+    internal AnswerChecked Check(ImmutableArray<int> options, StepAction action)
     {
         var count = Question.Checks.Length;
         var positions = IsUnknown ? [] : options;
@@ -102,7 +102,7 @@ internal sealed class SpokenStep(StepState state)
     };
 }
 
-internal enum SpokenPhase
+public enum SpokenPhase
 {
     Ask,
     Check,
@@ -111,7 +111,7 @@ internal enum SpokenPhase
 }
 
 /// <summary>The member names are persisted.</summary>
-internal enum FollowUpKind
+public enum FollowUpKind
 {
     None,
     Easier,

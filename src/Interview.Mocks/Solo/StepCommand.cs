@@ -4,7 +4,7 @@ namespace Interview.Mocks.Solo;
 
 /// <summary>A button that the candidate pressed, with the fields of its screen.</summary>
 /// <param name="Version">The <see cref="StepState.Version"/> of that screen.</param>
-internal sealed record StepCommand(StepAction Action, string Version)
+public sealed record StepCommand(StepAction Action, string Version)
 {
     /// <summary>The question, the answer, or each estimate.</summary>
     public ImmutableArray<string> Texts { get; init; } = [];
@@ -25,7 +25,7 @@ internal sealed record StepCommand(StepAction Action, string Version)
     public string Text => string.Join('\n', Texts).Trim();
 }
 
-internal enum StepAction
+public enum StepAction
 {
     Answer,
 
@@ -41,7 +41,7 @@ internal enum StepAction
     Redo,
 }
 
-internal enum StepRefusal
+public enum StepRefusal
 {
     /// <summary>The round has moved on since the screen was shown.</summary>
     Stale,

@@ -17,7 +17,7 @@ namespace Interview.Mocks.Solo;
 [JsonDerivedType(typeof(AnswerRevealed), "reveal")]
 [JsonDerivedType(typeof(StepFinished), "next")]
 [JsonDerivedType(typeof(RedoStarted), "redo")]
-internal abstract record StepEvent
+public abstract record StepEvent
 {
     /// <summary>The step's ID.</summary>
     public string Step { get; init; } = "";
@@ -29,22 +29,22 @@ internal abstract record StepEvent
 /// <summary>A clarifying question, with its reply.</summary>
 /// <param name="Answered">The IDs of the intents that the reply answers.</param>
 /// <param name="Offered">The IDs of those that the candidate may have meant.</param>
-internal sealed record QuestionAsked(
+public sealed record QuestionAsked(
     string Text, string Reply, ImmutableArray<string> Answered, ImmutableArray<string> Offered) : StepEvent;
 
-internal sealed record EstimatesChecked(ImmutableArray<GivenEstimate> Estimates) : StepEvent;
+public sealed record EstimatesChecked(ImmutableArray<GivenEstimate> Estimates) : StepEvent;
 
 /// <summary>A run of the drawing.</summary>
 /// <param name="Fields">The answer to the task's question, and corrections to how the drawing is read.</param>
 /// <param name="Hash">Identifies the design. Corrections don't change it.</param>
-internal sealed record DesignRan(
+public sealed record DesignRan(
     IReadOnlyDictionary<string, string> Fields, string Hash, DrawingOutcome Outcome, string Summary) : StepEvent;
 
 internal sealed record DesignReopened : StepEvent;
 
 /// <summary>An answer in words.</summary>
 /// <param name="Text">Empty if the candidate typed nothing.</param>
-internal sealed record TextAnswered(string Text) : StepEvent
+public sealed record TextAnswered(string Text) : StepEvent
 {
     /// <summary>The names of the boxes that the candidate pointed at.</summary>
     public ImmutableArray<string> Pointed { get; init; } = [];
@@ -52,16 +52,16 @@ internal sealed record TextAnswered(string Text) : StepEvent
 
 /// <summary>The candidate checked their answer.</summary>
 /// <param name="Said">The indexes of the checks that they say they covered.</param>
-internal sealed record AnswerChecked(ImmutableArray<int> Said, bool IsFlagged, FollowUpKind FollowUp) : StepEvent;
+public sealed record AnswerChecked(ImmutableArray<int> Said, bool IsFlagged, FollowUpKind FollowUp) : StepEvent;
 
 /// <summary>The configured model responded to an answer. Nothing in it is verified.</summary>
 /// <param name="IsPartial">Whether it got only the beginning of the answer or the board.</param>
-internal sealed record ModelReplied(string Model, string Reaction, FollowUp FollowUp, bool IsPartial) : StepEvent
+public sealed record ModelReplied(string Model, string Reaction, FollowUp FollowUp, bool IsPartial) : StepEvent
 {
     public string Text => IsPartial ? $"{Reaction} (It got only the start of your words or your board.)" : Reaction;
 }
 
-internal sealed record OptionChosen(string Text, bool IsRight) : StepEvent;
+public sealed record OptionChosen(string Text, bool IsRight) : StepEvent;
 
 internal sealed record AnswerRevealed : StepEvent;
 
@@ -70,4 +70,4 @@ internal sealed record StepFinished : StepEvent;
 
 /// <summary>The candidate began to redo their misses. Nothing after this counts.</summary>
 /// <param name="IsFromToday">Whether it has only the questions that went on the daily list.</param>
-internal sealed record RedoStarted(bool IsFromToday = false) : StepEvent;
+public sealed record RedoStarted(bool IsFromToday = false) : StepEvent;

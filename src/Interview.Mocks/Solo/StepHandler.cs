@@ -5,7 +5,7 @@ using Interview.Mocks.Whiteboards;
 namespace Interview.Mocks.Solo;
 
 /// <summary>Decides what one command adds to a solo round.</summary>
-internal sealed class StepHandler(SoloRound solo, StepCommand command)
+public sealed class StepHandler(SoloRound solo, StepCommand command)
 {
     public const int MaxTextLength = 10_000;
 

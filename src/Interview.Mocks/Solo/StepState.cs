@@ -5,7 +5,7 @@ using Interview.Mocks.Rounds;
 namespace Interview.Mocks.Solo;
 
 /// <summary>A step, and what has happened in it.</summary>
-internal sealed record StepState(SoloRound Solo, SoloStep Step, ImmutableArray<StepEvent> Events)
+public sealed record StepState(SoloRound Solo, SoloStep Step, ImmutableArray<StepEvent> Events)
 {
     public bool IsRedo { get; init; }
 

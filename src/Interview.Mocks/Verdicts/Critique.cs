@@ -2,7 +2,7 @@ namespace Interview.Mocks.Verdicts;
 
 /// <summary>An AI's opinion of a round. Nothing in it is verified, and it changes no result.</summary>
 /// <param name="Text">The whole reply, in Markdown.</param>
-internal sealed record Critique(string Text = "")
+public sealed record Critique(string Text = "")
 {
     /// <summary>Room for a long chat.</summary>
     public const int MaxLength = 100_000;

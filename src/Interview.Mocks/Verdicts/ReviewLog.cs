@@ -6,7 +6,7 @@ namespace Interview.Mocks.Verdicts;
 /// <remarks>
 /// Each is a <see cref="MockEventKind.Reviewed"/> event with a tag, a space, and JSON. The latest wins.
 /// </remarks>
-internal sealed class ReviewLog(IEnumerable<MockEvent> events)
+public sealed class ReviewLog(IEnumerable<MockEvent> events)
 {
     private const string CritiqueTag = "model";
     private const string ResultTag = "result";

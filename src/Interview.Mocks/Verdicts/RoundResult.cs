@@ -7,7 +7,7 @@ namespace Interview.Mocks.Verdicts;
 /// <param name="OutOf">The maximum number of points.</param>
 /// <param name="Next">What to do next.</param>
 /// <param name="IsPlanned">Whether the next steps are added to the study plan.</param>
-internal sealed record RoundResult(double Points, int OutOf, ImmutableArray<RoundNextStep> Next, bool IsPlanned)
+public sealed record RoundResult(double Points, int OutOf, ImmutableArray<RoundNextStep> Next, bool IsPlanned)
 {
     /// <summary>Whether only the drills were taken, which doesn't complete a plan's mock.</summary>
     public bool IsDrillsOnly { get; init; }
@@ -38,7 +38,7 @@ internal sealed record RoundResult(double Points, int OutOf, ImmutableArray<Roun
 
 /// <summary>A first try at a drill.</summary>
 /// <param name="Id">Identifies the drill across rounds.</param>
-internal sealed record DrillTry(string Id, string Topic, bool IsRight);
+public sealed record DrillTry(string Id, string Topic, bool IsRight);
 
 /// <summary>A recommended study task after a round.</summary>
 /// <param name="Kind">The type of task.</param>

@@ -1,7 +1,7 @@
 namespace Interview.Mocks.Whiteboards;
 
 /// <summary>A rectangular region of a whiteboard, in pixels.</summary>
-internal sealed record BoardArea(double X, double Y, double Width, double Height)
+public sealed record BoardArea(double X, double Y, double Width, double Height)
 {
     public double Right => X + Width;
 
@@ -12,7 +12,7 @@ internal sealed record BoardArea(double X, double Y, double Width, double Height
     public double MiddleY => Y + (Height / 2);
 
     /// <summary>The smallest area that contains the given ones, plus a margin.</summary>
-    public static BoardArea Enclose(IReadOnlyCollection<BoardArea> areas, double margin)
+    internal static BoardArea Enclose(IReadOnlyCollection<BoardArea> areas, double margin)
     {
         var left = areas.Min(area => area.X) - margin;
         var top = areas.Min(area => area.Y) - margin;

@@ -9,7 +9,7 @@ namespace Interview.Mocks.Whiteboards;
 /// <param name="HasReturn">
 /// Whether there's an arrow in the opposite direction, in which case they're drawn side by side.
 /// </param>
-internal sealed record BoardArrow(BoardLabel From, BoardLabel To, string Text, bool HasReturn)
+public sealed record BoardArrow(BoardLabel From, BoardLabel To, string Text, bool HasReturn)
 {
     private const double TipLength = 9;
     private const double TipAngle = 0.45;

@@ -6,7 +6,7 @@ namespace Interview.Mocks.Whiteboards;
 /// <param name="Name">The words in one line.</param>
 /// <param name="Area">The box around them.</param>
 /// <param name="Lines">The lines, each with its baseline's y-coordinate.</param>
-internal sealed record BoardLabel(string Name, BoardArea Area, ImmutableArray<(string Text, double Y)> Lines)
+public sealed record BoardLabel(string Name, BoardArea Area, ImmutableArray<(string Text, double Y)> Lines)
 {
     private const int MaxLength = 200;
     private const double LineHeight = 18;
@@ -31,7 +31,7 @@ internal sealed record BoardLabel(string Name, BoardArea Area, ImmutableArray<(s
     public double MiddleX => BoardShapes.GetLabelArea(Area, Shape).MiddleX;
 
     /// <summary>The name for use in a sentence or a small box.</summary>
-    public string Shorten(int maxLength) => Name switch
+    internal string Shorten(int maxLength) => Name switch
     {
         "" => "Unnamed box",
         _ when Name.Length > maxLength => $"{string.Concat(Name.EnumerateRunes().Take(maxLength)).TrimEnd()}…",
@@ -39,7 +39,7 @@ internal sealed record BoardLabel(string Name, BoardArea Area, ImmutableArray<(s
     };
 
     /// <summary>Creates a label centered in a box.</summary>
-    public static BoardLabel CreateInBox(BoardArea area, string text, string? shape = null)
+    internal static BoardLabel CreateInBox(BoardArea area, string text, string? shape = null)
     {
         var inside = BoardShapes.GetLabelArea(area, shape);
         var lines = Wrap(text, inside.Width - (2 * Padding));
@@ -52,7 +52,7 @@ internal sealed record BoardLabel(string Name, BoardArea Area, ImmutableArray<(s
     }
 
     /// <summary>Creates standalone text.</summary>
-    public static BoardLabel CreateStandalone(double x, double y, string text)
+    internal static BoardLabel CreateStandalone(double x, double y, string text)
     {
         var lines = Wrap(text, StandaloneWidth);
         var width = lines.Select(line => line.Length * CharWidth).DefaultIfEmpty(0).Max();
@@ -63,7 +63,7 @@ internal sealed record BoardLabel(string Name, BoardArea Area, ImmutableArray<(s
     private static ImmutableArray<(string Text, double Y)> PositionLines(List<string> lines, double top) =>
         [.. lines.Select((line, number) => (line, top + (number * LineHeight) + BaselineOffset))];
 
-    public static string NormalizeName(string text) =>
+    internal static string NormalizeName(string text) =>
         string.Join(' ', Truncate(text).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 
     private static string Truncate(string text) => text[..Math.Min(text.Length, MaxLength)];

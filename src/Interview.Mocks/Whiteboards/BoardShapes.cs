@@ -3,23 +3,23 @@ using Interview.Playback.Formatting;
 namespace Interview.Mocks.Whiteboards;
 
 /// <summary>Builds the SVG paths of whiteboard boxes, matching board/shapes.js.</summary>
-internal static class BoardShapes
+public static class BoardShapes
 {
     /// <summary>A cylinder.</summary>
-    public const string Database = "database";
+    internal const string Database = "database";
 
     /// <summary>A box with slots at its end.</summary>
-    public const string Queue = "queue";
+    internal const string Queue = "queue";
 
     /// <summary>A box with a lightning bolt.</summary>
-    public const string Cache = "cache";
+    internal const string Cache = "cache";
 
     private const double LidRadius = 9;
     private const double SlotWidth = 9;
     private const double BoltSpace = 16;
 
     /// <summary>The shape of that name; null for any other name, which is a plain box.</summary>
-    public static string? Parse(string? name) => name is Database or Queue or Cache ? name : null;
+    internal static string? Parse(string? name) => name is Database or Queue or Cache ? name : null;
 
     /// <summary>The part of a box that is left for its label.</summary>
     public static BoardArea GetLabelArea(BoardArea area, string? shape) => shape switch

@@ -6,7 +6,7 @@ namespace Interview.Mocks.Whiteboards;
 /// <summary>A candidate's whiteboard, parsed from the browser's JSON.</summary>
 /// <param name="Texts">The standalone texts beside the boxes.</param>
 /// <param name="Arrows">The arrows between the boxes.</param>
-internal sealed record Whiteboard(
+public sealed record Whiteboard(
     ImmutableArray<BoardLabel> Boxes, ImmutableArray<BoardLabel> Texts, ImmutableArray<BoardArrow> Arrows)
 {
     private const int MaxShapes = 300;

@@ -18,7 +18,7 @@ namespace Interview.Playback.Answers;
 public sealed record AnswerTab(string Label, bool IsCorrect)
 {
     /// <summary>Null if the answer can't be run.</summary>
-    internal OptionRun? Run { get; init; }
+    public OptionRun? Run { get; init; }
 
     /// <summary>The answer as a canonical response.</summary>
     public string? Response { get; init; }
@@ -33,19 +33,19 @@ public sealed record AnswerTab(string Label, bool IsCorrect)
     public string WidgetKey { get; init; } = "";
 
     /// <summary>Identifies what its picture shows, whatever the headline says. The answer has to have a run.</summary>
-    internal string PictureKey => $"{Run!.Verdict.Evidence.Setup.GetFingerprint()} {Run.Verdict.Evidence.Race?.Order}";
+    public string PictureKey => $"{Run!.Verdict.Evidence.Setup.GetFingerprint()} {Run.Verdict.Evidence.Race?.Order}";
 
     /// <summary>The index of the last try that gave this answer, or -1.</summary>
     public int Try { get; init; } = -1;
 
     /// <summary>Whether a question can show a run. It doesn't depend on the answer, so it gives nothing away.</summary>
-    internal static bool CanRun(Question question) => question.IsFix
+    public static bool CanRun(Question question) => question.IsFix
         || question is ClaimQuestion { Drill.Refutation: SettingsDrill }
         || question.Run is { Options.IsEmpty: false } or { Headline: not null };
 
     /// <summary>Lists a question's tabs in the file's order, or none if nothing can show its answer.</summary>
     /// <param name="tries">The learner's canonical responses.</param>
-    internal static List<AnswerTab> ListAll(Question question, List<string> tries)
+    public static List<AnswerTab> ListAll(Question question, List<string> tries)
     {
         if (KeyProof.IsRefuted(question))
         {

@@ -21,7 +21,7 @@ namespace Interview.Playback.Answers;
 /// <summary>Creates the widget for an answer's run, in the question's words.</summary>
 /// <remarks>The widget is read-only. Its URL is that of the page where the run can be changed, or empty.</remarks>
 /// <param name="isFinal">Whether the last try is over. Until then, the widget offers no hint of the fix.</param>
-internal sealed class AnswerWidgetFactory(QuestionBank bank, Question question, AnswerTab tab, bool isFinal)
+public sealed class AnswerWidgetFactory(QuestionBank bank, Question question, AnswerTab tab, bool isFinal)
 {
     private OptionVerdict Verdict => tab.Run!.Verdict;
 

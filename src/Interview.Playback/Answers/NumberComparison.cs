@@ -6,7 +6,7 @@ using Interview.Questions.Kinds.Predict;
 namespace Interview.Playback.Answers;
 
 /// <summary>A learner's number, and the one that the run produced.</summary>
-internal sealed record NumberComparison(string Given, string Computed)
+public sealed record NumberComparison(string Given, string Computed)
 {
     /// <summary>Returns null unless the run computes the number that was asked. The run has to be valid.</summary>
     /// <param name="response">The learner's canonical response.</param>

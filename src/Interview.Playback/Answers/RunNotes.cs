@@ -8,7 +8,7 @@ using Interview.Simulation.Races;
 namespace Interview.Playback.Answers;
 
 /// <summary>Says what an answer's run does and doesn't show.</summary>
-internal static class RunNotes
+public static class RunNotes
 {
     /// <summary>Gets what a learner needs in order to read the picture, or null if it speaks for itself.</summary>
     public static string? FindCaption(OptionRun run)

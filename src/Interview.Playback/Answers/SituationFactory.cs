@@ -12,7 +12,7 @@ namespace Interview.Playback.Answers;
 
 /// <summary>Creates the picture that a question shows before it's answered.</summary>
 /// <remarks>Its author vouches that it tells no more than the prompt.</remarks>
-internal sealed class SituationFactory(QuestionBank bank, Question question)
+public sealed class SituationFactory(QuestionBank bank, Question question)
 {
     private NameReplacer Names => field ??= new(question.Run!.Names);
 

@@ -12,7 +12,7 @@ namespace Interview.Playback.Diagrams;
 /// <c>data-now</c>: <c>l</c>ater, <c>n</c>amed in this step, <c>b</c>roken, or <c>s</c>hown. Words that come and go
 /// have the same letters.
 /// </remarks>
-internal sealed class DiagramSvgWriter(MockDiagram diagram, DiagramView view)
+public sealed class DiagramSvgWriter(MockDiagram diagram, DiagramView view)
 {
     private readonly StringBuilder _svg = new();
 
@@ -151,4 +151,4 @@ internal sealed class DiagramSvgWriter(MockDiagram diagram, DiagramView view)
 /// <param name="Step">The step's index. Past the last step, everything is shown and nothing is highlighted.</param>
 /// <param name="CanGrow">Whether it has what a script needs to show the other steps.</param>
 /// <param name="HasWords">Whether it has names and labels, or only shapes.</param>
-internal sealed record DiagramView(int Step, bool CanGrow, bool HasWords);
+public sealed record DiagramView(int Step, bool CanGrow, bool HasWords);

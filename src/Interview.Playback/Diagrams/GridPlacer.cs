@@ -9,7 +9,7 @@ namespace Interview.Playback.Diagrams;
 /// layers are folded into its columns, and parts trade cells until arrows are short and don't cross (simulated
 /// annealing). The same diagram and seed always give the same cells.
 /// </remarks>
-internal sealed class GridPlacer
+public sealed class GridPlacer
 {
     private const int SwapCount = 2400;
     private const int MinCells = 12;

@@ -4,7 +4,7 @@ using Interview.Simulation.Scenarios;
 namespace Interview.Playback.Drawing;
 
 /// <summary>Formats a number the way a person would say it: "2.4%", "12,010", "about 0.16 seconds".</summary>
-internal static class FactFormatter
+public static class FactFormatter
 {
     /// <summary>A fact's value with its unit, rounded if it isn't exact.</summary>
     public static string Format(Fact fact) => fact.Value switch

@@ -4,7 +4,7 @@ using Interview.Simulation.Formulas;
 namespace Interview.Playback.Drawing;
 
 /// <summary>Formats numbers and lists for use in sentences.</summary>
-internal static class Prose
+public static class Prose
 {
     private const int SignificantDigits = 3;
     private const int MaxDigits = 12;
@@ -27,7 +27,7 @@ internal static class Prose
     }
 
     /// <summary>Formats a probability without rounding it to a certainty.</summary>
-    public static string FormatChance(double chance) => chance switch
+    internal static string FormatChance(double chance) => chance switch
     {
         > 0.999999 => "over 99.9999%",
         < 0.000001 => "under 0.0001%",
@@ -52,7 +52,7 @@ internal static class Prose
         $"{FormatList(names)} {(names.Count == 1 ? singular : plural)}";
 
     /// <summary>A duration in the unit that people use for it.</summary>
-    public static string FormatTime(double seconds) => seconds switch
+    internal static string FormatTime(double seconds) => seconds switch
     {
         > 0 and < 1 => $"{FormatNumber(seconds * 1000)} ms",
         < 2 * Minute => FormatCount(seconds, "second"),
@@ -63,7 +63,7 @@ internal static class Prose
     };
 
     /// <summary>Formats an interval, such as "every second" or "every 5 seconds".</summary>
-    public static string FormatInterval(double seconds) =>
+    internal static string FormatInterval(double seconds) =>
         seconds == 1 ? "every second" : $"every {FormatTime(seconds)}";
 
     public static string Capitalize(string words) => words is "" ? "" : char.ToUpperInvariant(words[0]) + words[1..];

@@ -5,7 +5,7 @@ using System.Text.Json.Serialization;
 namespace Interview.Playback.Drawing;
 
 /// <summary>The base type for the data that the stage animates between a start and an end time.</summary>
-internal abstract record StageScene
+public abstract record StageScene
 {
     private static readonly JsonSerializerOptions JsonOptions = new(JsonSerializerDefaults.Web)
     {
@@ -22,7 +22,7 @@ internal abstract record StageScene
     public double End { get; init; }
 
     /// <summary>Rounds a time to the precision of all numbers in the scene.</summary>
-    public static double Round(double number) => Math.Round(number, 4);
+    internal static double Round(double number) => Math.Round(number, 4);
 
     /// <summary>Serializes the scene for its drawing script.</summary>
     /// <param name="rewrite">An optional function that rewrites each string.</param>

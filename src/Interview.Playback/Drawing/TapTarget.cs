@@ -4,7 +4,7 @@ namespace Interview.Playback.Drawing;
 /// <param name="Label">What a tap does.</param>
 /// <param name="Change">The query that a tap applies.</param>
 /// <param name="Nodes">A node, or both ends of a link.</param>
-internal sealed record TapTarget(string Label, string Change, params IReadOnlyList<string> Nodes)
+public sealed record TapTarget(string Label, string Change, params IReadOnlyList<string> Nodes)
 {
     /// <summary>Whether the hint suggests tapping it. It's then outlined in amber.</summary>
     public bool IsSuggested { get; init; }

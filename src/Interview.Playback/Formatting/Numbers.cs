@@ -4,7 +4,7 @@ using Interview.Simulation.Formulas;
 namespace Interview.Playback.Formatting;
 
 /// <summary>Formats numbers for display in the visitor's culture.</summary>
-internal static class Numbers
+public static class Numbers
 {
     /// <summary>Formats a number with up to two decimals.</summary>
     public static string Format(double number) => Format(number, "0.##;−0.##");

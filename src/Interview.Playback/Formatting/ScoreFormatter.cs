@@ -1,7 +1,7 @@
 namespace Interview.Playback.Formatting;
 
 /// <summary>Formats scores: whole numbers without decimals, others with up to two.</summary>
-internal static class ScoreFormatter
+public static class ScoreFormatter
 {
     public static string Format(double score) => Numbers.Format(score);
 }

@@ -3,7 +3,7 @@ using System.Globalization;
 namespace Interview.Playback.Formatting;
 
 /// <summary>Formats numbers for SVG attributes.</summary>
-internal static class Svg
+public static class Svg
 {
     /// <summary>Formats a length in drawing units, to one decimal, in the invariant culture.</summary>
     public static string FormatLength(double length) => length.ToString("0.#", CultureInfo.InvariantCulture);

@@ -1,7 +1,7 @@
 namespace Interview.Playback.Formatting;
 
 /// <summary>Adapts topic and module titles for use in other text.</summary>
-internal static class Titles
+public static class Titles
 {
     private static readonly string[] ProperNames = ["Lamport", "Paxos", "Raft", "Redlock", "Zab"];
 

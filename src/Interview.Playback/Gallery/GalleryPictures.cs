@@ -18,7 +18,7 @@ using static Interview.Playback.Gallery.Sketch;
 namespace Interview.Playback.Gallery;
 
 /// <summary>The gallery's pictures. Each shows one run of its scenario, in few and large words.</summary>
-internal static class GalleryPictures
+public static class GalleryPictures
 {
     private static readonly FrozenDictionary<string, Lazy<string>> Pictures = new[]
     {

@@ -13,7 +13,7 @@ namespace Interview.Playback.Narrators;
 /// Draws and narrates a scenario's runs under any settings, with one story per outcome that uses the run's numbers.
 /// It's discovered by name: <c>RaftElectionNarrator</c> narrates <c>raft-election</c>.
 /// </summary>
-internal abstract class Narrator
+public abstract class Narrator
 {
     private static readonly FrozenDictionary<string, Type> TypesByName = typeof(Narrator).Assembly.GetTypes()
         .Where(type => type.IsSubclassOf(typeof(Narrator)) && !type.IsAbstract)
@@ -74,7 +74,7 @@ internal abstract class Narrator
         return narrator;
     }
 
-    public static Type GetNarratorType(string scenarioId) =>
+    internal static Type GetNarratorType(string scenarioId) =>
         TypesByName[scenarioId.Replace("-", "", StringComparison.Ordinal) + nameof(Narrator)];
 
     /// <summary>The result that the widget opens on.</summary>
@@ -84,7 +84,7 @@ internal abstract class Narrator
     /// <remarks>
     /// Unless a moment carries the verdict, the deciding moment is the first that shows a failure, or else the last.
     /// </remarks>
-    public Situation Narrate(string name)
+    internal Situation Narrate(string name)
     {
         var moments = BuildMoments().ToArray();
         var deciding = Array.FindIndex(moments, IsDeciding);

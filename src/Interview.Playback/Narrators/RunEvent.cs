@@ -7,7 +7,7 @@ namespace Interview.Playback.Narrators;
 /// <summary>A trace event, with convenience accessors for narrators.</summary>
 /// <param name="Number">The zero-based index in the trace.</param>
 /// <param name="Lane">The id of its lane.</param>
-internal sealed partial record RunEvent(int Number, string Lane, TraceEvent Event)
+public sealed partial record RunEvent(int Number, string Lane, TraceEvent Event)
 {
     public TraceEventKind Kind => Event.Kind;
 
@@ -24,7 +24,7 @@ internal sealed partial record RunEvent(int Number, string Lane, TraceEvent Even
     /// <summary>The value that this event assigns to a variable, or null if it's unchanged.</summary>
     public string? this[string variable] => Event.Changes.FirstOrDefault(change => change.Variable == variable)?.Value;
 
-    public static IReadOnlyList<RunEvent> CreateAll(Trace trace)
+    internal static IReadOnlyList<RunEvent> CreateAll(Trace trace)
     {
         var all = new List<RunEvent>();
         foreach (var traceEvent in trace.Events)
@@ -37,7 +37,7 @@ internal sealed partial record RunEvent(int Number, string Lane, TraceEvent Even
     }
 
     /// <summary>The number that this event assigns to a variable, without its unit.</summary>
-    public double GetNumber(string variable) => ParseNumber(NumberRegex().Match(this[variable]!).Value);
+    internal double GetNumber(string variable) => ParseNumber(NumberRegex().Match(this[variable]!).Value);
 
     private static double ParseNumber(string figure) =>
         double.Parse(figure, NumberStyles.Number, CultureInfo.InvariantCulture);

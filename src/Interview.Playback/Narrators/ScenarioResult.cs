@@ -9,7 +9,7 @@ namespace Interview.Playback.Narrators;
 /// <param name="Sentence">A full sentence. It says "always" or "never" only if a search or formula proved it.</param>
 /// <param name="Formula">The formula with the current numbers, or else the reason in a few words.</param>
 /// <param name="Figures">Up to three key numbers.</param>
-internal sealed record ScenarioResult(
+public sealed record ScenarioResult(
     DesignOutcome Outcome, string Sentence, string Formula, params IReadOnlyList<KeyFigure> Figures)
 {
     /// <summary>A line below the picture that says how to use it.</summary>
@@ -34,10 +34,10 @@ internal sealed record ScenarioResult(
     public IReadOnlyList<string>? MainControls { get; init; }
 }
 
-internal sealed record KeyFigure(string Label, string Value);
+public sealed record KeyFigure(string Label, string Value);
 
 /// <summary>A judgment of the design that the settings describe, not only of the run in the picture.</summary>
-internal enum DesignOutcome
+public enum DesignOutcome
 {
     /// <summary>The design does its job, even if that means rejecting or aborting a request.</summary>
     Holds,

@@ -5,7 +5,7 @@ using Interview.Questions.Runs;
 namespace Interview.Playback.Narrators;
 
 /// <summary>Compares the slots that content fills with those that its runs have.</summary>
-internal static class ScenarioSlots
+public static class ScenarioSlots
 {
     /// <summary>Lists the slots of some scenario links, and skips the invalid links.</summary>
     public static IEnumerable<Slot> ListAll(IEnumerable<string> links) =>

@@ -6,7 +6,7 @@ namespace Interview.Playback.Narrators;
 /// <param name="Name">Its key under a drill's <c>slots</c>.</param>
 /// <param name="Default">The scenario's own value.</param>
 /// <param name="Value">The text, optionally followed by an irregular -s form, as in <c>person | people</c>.</param>
-internal sealed record Slot(string Name, string Default, string Value)
+public sealed record Slot(string Name, string Default, string Value)
 {
     private static readonly string[] ConsonantSounds = ["use", "uni", "URL", "one-", "eu"];
     private static readonly string[] VowelSounds = ["a", "e", "i", "o", "u", "hour", "SMS", "HTTP", "RPC"];
@@ -34,7 +34,7 @@ internal sealed record Slot(string Name, string Default, string Value)
 
     private string[] Forms => Value.Split('|', StringSplitOptions.TrimEntries);
 
-    public string FormatCount(double count) => Prose.FormatCount(count, Text, Plural);
+    internal string FormatCount(double count) => Prose.FormatCount(count, Text, Plural);
 
     public override string ToString() => Text;
 

@@ -1,7 +1,7 @@
 namespace Interview.Playback.Playground;
 
 /// <summary>The input size and time limits for playground checks.</summary>
-internal static class TryLimits
+public static class TryLimits
 {
     public const int MaxMegabytes = 2;
     public const int MaxBytes = MaxMegabytes * 1024 * 1024;
@@ -15,7 +15,7 @@ internal static class TryLimits
     public const int MaxRuns = 100;
 
     /// <summary>The session guarantees compare every pair of operations, and then every pair of those pairs.</summary>
-    public const int MaxSessionOperations = 200;
+    internal const int MaxSessionOperations = 200;
 
     /// <summary>The state limit for one search. An unfinished search is reported as such.</summary>
     public const int MaxStates = 200_000;

@@ -3,7 +3,7 @@ using System.Globalization;
 namespace Interview.Playback.Playground;
 
 /// <summary>Formats numbers and pasted text for the Try pages.</summary>
-internal static class TryPageText
+public static class TryPageText
 {
     public static string FormatNumber(int number) => number.ToString("N0", CultureInfo.InvariantCulture);
 

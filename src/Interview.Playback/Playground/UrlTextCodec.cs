@@ -6,7 +6,7 @@ using System.Text;
 namespace Interview.Playback.Playground;
 
 /// <summary>Compresses text for a URL, using only characters that need no escaping.</summary>
-internal static class UrlTextCodec
+public static class UrlTextCodec
 {
     /// <summary>Chat apps truncate longer URLs, and proxies reject them.</summary>
     public const int MaxLength = 4_000;

@@ -5,25 +5,25 @@ using Interview.Playback.Runs;
 namespace Interview.Playback.Races;
 
 /// <summary>Builds the race widget's markup. Text and attribute values are always escaped.</summary>
-internal static class Html
+public static class Html
 {
     /// <summary>Creates an element. The empty text gives it an end tag, which HTML requires.</summary>
-    public static XElement Element(string name, string? cssClass, params object?[] content) =>
+    internal static XElement Element(string name, string? cssClass, params object?[] content) =>
         new(name, Attribute("class", cssClass), "", content);
 
     /// <summary>Creates an attribute, or returns null if the value is null or false.</summary>
-    public static XAttribute? Attribute(string name, object? value) => value switch
+    internal static XAttribute? Attribute(string name, object? value) => value switch
     {
         null or false => null,
         Enum => new(name, $"{value}".ToLowerInvariant()),
         _ => new(name, value),
     };
 
-    public static XElement ScreenReaderText(string text) => Element("span", "visually-hidden", text);
+    internal static XElement ScreenReaderText(string text) => Element("span", "visually-hidden", text);
 
     /// <summary>Creates a button that submits a selection, or a disabled one if there's none.</summary>
     /// <param name="key">Identifies the button across frames, so that it keeps the focus.</param>
-    public static XElement Button(string key, RaceSelection? selection, params object?[] content) => Element(
+    internal static XElement Button(string key, RaceSelection? selection, params object?[] content) => Element(
         "button",
         null,
         Attribute("name", ScenarioState.SelectionKey),
@@ -53,7 +53,7 @@ internal static class Html
     }
 
     /// <summary>Renders a board with a question's own names, except in statements: those stay as they ran.</summary>
-    public static string RenderWithNames(XElement board, Func<string, string> replace)
+    internal static string RenderWithNames(XElement board, Func<string, string> replace)
     {
         foreach (var text in board.DescendantNodes().OfType<XText>().Where(text => !IsStatement(text)))
         {

@@ -5,16 +5,16 @@ using Interview.Simulation.Programs;
 namespace Interview.Playback.Races;
 
 /// <summary>Applies a program's labels.</summary>
-internal static partial class ProgramWording
+public static partial class ProgramWording
 {
     public static string GetName(this ConcurrentProgram program, int thread) =>
         program.Labels.Threads.GetValueOrDefault(program.Threads[thread].Name, program.Threads[thread].Name);
 
-    public static string FormatValue(this ConcurrentProgram program, long value) =>
+    internal static string FormatValue(this ConcurrentProgram program, long value) =>
         program.Labels.Texts.Find(value) ?? Prose.FormatNumber(value).Replace('-', '−');
 
     /// <summary>Replaces each <c>{name}</c> with its value. A thread also sees its locals and its own writes.</summary>
-    public static string Fill(this ProgramSystem system, string label, ProgramState state, int? thread = null) =>
+    internal static string Fill(this ProgramSystem system, string label, ProgramState state, int? thread = null) =>
         PlaceholderRegex().Replace(label, match =>
         {
             var value = FindValue(system, name: match.Value[1..^1], state, thread);

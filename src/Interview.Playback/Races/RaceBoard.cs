@@ -5,7 +5,7 @@ using Interview.Simulation.Races;
 namespace Interview.Playback.Races;
 
 /// <summary>Lays out a run as cards in numbered rows. Time runs down, and row 1 has the headings.</summary>
-internal sealed class RaceBoard
+public sealed class RaceBoard
 {
     /// <summary>A command this short, such as COMMIT, shares a row with its result.</summary>
     private const int MaxInlineLength = 8;
@@ -49,7 +49,7 @@ internal sealed class RaceBoard
     private ConcurrentProgram Program => Run.Program;
 
     /// <summary>Lists each stretch of rows during which a client holds a column's lock.</summary>
-    public IEnumerable<(int Client, int FirstRow, int LastRow)> ListLocks(int column)
+    internal IEnumerable<(int Client, int FirstRow, int LastRow)> ListLocks(int column)
     {
         var finished = _cards.Where(card => card.LastRow is not null).OrderBy(card => card.LastRow).ToList();
         foreach (var (index, card) in finished.Index())

@@ -8,7 +8,7 @@ namespace Interview.Playback.Races;
 
 /// <summary>Writes a board as a CSS grid, with the shared values between the clients. See race.css.</summary>
 /// <param name="board">The run, which may be unfinished.</param>
-internal sealed partial class RaceBoardWriter(RaceBoard board)
+public sealed partial class RaceBoardWriter(RaceBoard board)
 {
     /// <summary>Adds the verdict and the current step. Null in a drill, where the learner builds the run.</summary>
     public RaceView? View { get; init; }
@@ -49,7 +49,7 @@ internal sealed partial class RaceBoardWriter(RaceBoard board)
     }
 
     /// <summary>Gives each clause an element, so that lines break between clauses.</summary>
-    public static XElement WriteCommand(Command command)
+    internal static XElement WriteCommand(Command command)
     {
         var keyClauses = command.KeyClause is { } key ? ClauseBreakRegex().Split(key) : [];
         return Element(

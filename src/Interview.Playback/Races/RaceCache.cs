@@ -6,7 +6,7 @@ using Interview.Simulation.Races;
 namespace Interview.Playback.Races;
 
 /// <summary>Remembers recently explored programs, so that moving a statement replays just one order.</summary>
-internal static class RaceCache
+public static class RaceCache
 {
     private const int MaxEntries = 500;
 
@@ -18,7 +18,7 @@ internal static class RaceCache
 
     /// <summary>Returns a program's orders, or null if it has too many states.</summary>
     /// <exception cref="FormatException">The text isn't a valid program.</exception>
-    public static Race? GetOrExplore(string program)
+    internal static Race? GetOrExplore(string program)
     {
         if (Races.Count >= MaxEntries)
         {

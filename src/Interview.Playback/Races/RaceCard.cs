@@ -6,7 +6,7 @@ namespace Interview.Playback.Races;
 /// <summary>One step that a client sends. It spans the board's rows from when it's sent until it's answered.</summary>
 /// <param name="Client">The index of the thread.</param>
 /// <param name="FirstRow">The row in which it's sent.</param>
-internal sealed record RaceCard(int Client, int FirstRow)
+public sealed record RaceCard(int Client, int FirstRow)
 {
     /// <summary>The row of its result, or null if it's still waiting.</summary>
     public int? LastRow { get; init; }
@@ -27,7 +27,7 @@ internal sealed record RaceCard(int Client, int FirstRow)
 }
 
 /// <summary>What a card does. If its statements differ, the card takes the kind that's listed last here.</summary>
-internal enum RaceCardKind
+public enum RaceCardKind
 {
     Local,
     Read,
@@ -41,4 +41,4 @@ internal enum RaceCardKind
 /// <param name="Client">The client that doesn't know yet.</param>
 /// <param name="FirstRow">The row after that client's previous card.</param>
 /// <param name="OwnRow">An otherwise empty row, for screens with no room beside the other client's card.</param>
-internal sealed record StaleNote(int Client, int FirstRow, int Row, int OwnRow, string Text);
+public sealed record StaleNote(int Client, int FirstRow, int Row, int OwnRow, string Text);

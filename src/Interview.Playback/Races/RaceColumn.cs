@@ -5,7 +5,7 @@ namespace Interview.Playback.Races;
 /// <summary>Something that the clients share, whose state the board shows after each step.</summary>
 /// <param name="Name">Its heading.</param>
 /// <param name="Read">Returns its value in a state.</param>
-internal sealed record RaceColumn(string Name, Func<ProgramState, RaceValue> Read)
+public sealed record RaceColumn(string Name, Func<ProgramState, RaceValue> Read)
 {
     private const string Empty = "–";
 
@@ -13,7 +13,7 @@ internal sealed record RaceColumn(string Name, Func<ProgramState, RaceValue> Rea
     private const int NoThread = -1;
 
     /// <summary>Lists the columns. Each variable's column has the same index as the variable.</summary>
-    public static IEnumerable<RaceColumn> ListAll(ConcurrentProgram program)
+    internal static IEnumerable<RaceColumn> ListAll(ConcurrentProgram program)
     {
         foreach (var (index, variable) in program.Variables.Index())
         {
@@ -89,7 +89,7 @@ internal sealed record RaceColumn(string Name, Func<ProgramState, RaceValue> Rea
 }
 
 /// <summary>A column's committed value, and what's happening to it.</summary>
-internal sealed record RaceValue(string Text)
+public sealed record RaceValue(string Text)
 {
     /// <summary>The value that <see cref="Writer"/> has written but not committed.</summary>
     public string? Uncommitted { get; init; }

@@ -9,7 +9,7 @@ namespace Interview.Playback.Races;
 /// <param name="Tiles">Every order.</param>
 /// <param name="Script">What to type into real terminals.</param>
 /// <param name="Confirmation">Names the real systems that the tests replay this program on, if any.</param>
-internal sealed record RaceMarkup(string Board, string Tiles = "", string Script = "", string Confirmation = "")
+public sealed record RaceMarkup(string Board, string Tiles = "", string Script = "", string Confirmation = "")
 {
     public static RaceMarkup Create(RaceView view, Func<string, string>? rename = null) => new(
         Render([new RaceBoardWriter(view.Board) { View = view, CanMove = true }.Write(), WriteToolbar(view)], rename),
@@ -17,7 +17,7 @@ internal sealed record RaceMarkup(string Board, string Tiles = "", string Script
         Render(RaceScriptWriter.Write(view.Run), rename),
         DescribeConfirmation(view));
 
-    public static RaceMarkup CreateReadOnly(RaceView view) =>
+    internal static RaceMarkup CreateReadOnly(RaceView view) =>
         new(Render([new RaceBoardWriter(view.Board) { View = view }.Write()]));
 
     private static string DescribeConfirmation(RaceView view)

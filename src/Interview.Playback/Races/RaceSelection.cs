@@ -6,7 +6,7 @@ namespace Interview.Playback.Races;
 /// <summary>What a race widget shows, as in <c>selected=ABAB-3</c>. A is the first client, whatever its name.</summary>
 /// <param name="Order">The client that sends each step. Empty for the order that the widget opens on.</param>
 /// <param name="Step">How many steps have been played, or null to show the result.</param>
-internal sealed record RaceSelection(Sequence<int> Order, int? Step = null)
+public sealed record RaceSelection(Sequence<int> Order, int? Step = null)
 {
     private const int MaxTurns = 400;
 
@@ -19,7 +19,7 @@ internal sealed record RaceSelection(Sequence<int> Order, int? Step = null)
             ScenarioPageUrl.ParseNumber(parts.ElementAtOrDefault(1)));
     }
 
-    public static char GetLetter(int client) => (char)('A' + client);
+    internal static char GetLetter(int client) => (char)('A' + client);
 
     public override string ToString()
     {

@@ -8,7 +8,7 @@ using Interview.Simulation.Races;
 namespace Interview.Playback.Races;
 
 /// <summary>Words the result of one order. The outcome judges the design: all orders, not just this one.</summary>
-internal sealed class RaceSummary(Race race, RaceRun run)
+public sealed class RaceSummary(Race race, RaceRun run)
 {
     public RaceOutcome RunOutcome { get; } = race.GetOutcome(run.Last);
 
@@ -51,7 +51,7 @@ internal sealed class RaceSummary(Race race, RaceRun run)
 
     private Condition BrokenCondition => Program.Promise.First(condition => !condition.Holds(GetValue));
 
-    public DesignOutcome ToOutcome(RaceOutcome outcome) => outcome switch
+    internal DesignOutcome ToOutcome(RaceOutcome outcome) => outcome switch
     {
         RaceOutcome.Fails => DesignOutcome.Breaks,
         RaceOutcome.Works when !HasCaveat => DesignOutcome.Holds,
@@ -59,7 +59,7 @@ internal sealed class RaceSummary(Race race, RaceRun run)
     };
 
     /// <summary>What a number of orders do, such as "fail" or "needs a retry".</summary>
-    public string GetVerb(RaceOutcome outcome, BigInteger count) => outcome switch
+    internal string GetVerb(RaceOutcome outcome, BigInteger count) => outcome switch
     {
         RaceOutcome.Fails => count.IsOne ? "fails" : "fail",
         RaceOutcome.NeedsRetry => count.IsOne ? "needs a retry" : "need a retry",
@@ -68,7 +68,7 @@ internal sealed class RaceSummary(Race race, RaceRun run)
         _ => count.IsOne ? "works" : "work",
     };
 
-    public ScenarioResult Summarize()
+    internal ScenarioResult Summarize()
     {
         if (race.Coverage.Caveat is { } caveat && !Program.Promise.IsEmpty)
         {

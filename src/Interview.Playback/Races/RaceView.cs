@@ -7,7 +7,7 @@ using Interview.Simulation.Races;
 namespace Interview.Playback.Races;
 
 /// <summary>What a race widget shows for one selection.</summary>
-internal sealed class RaceView
+public sealed class RaceView
 {
     /// <summary>Runs the selected order, or the closest one that's possible.</summary>
     /// <param name="opening">The order to show until the user picks one. Defaults to the race's example.</param>
@@ -52,7 +52,7 @@ internal sealed class RaceView
         Selection with { Step = Selection.Step == Run.Order.Count ? null : (Selection.Step ?? 0) + 1 };
 
     /// <summary>Adds the selection to a result. While stepping, the headline describes the step instead.</summary>
-    public ScenarioResult Apply(ScenarioResult result)
+    internal ScenarioResult Apply(ScenarioResult result)
     {
         var (sentence, detail) =
             Selection.Step is { } step ? DescribeStep(step - 1) : (result.Sentence, result.Formula);
@@ -66,7 +66,7 @@ internal sealed class RaceView
     }
 
     /// <summary>Describes a card as it's sent, and then its effects on the other clients.</summary>
-    public (string Sentence, string Detail) DescribeStep(int index)
+    internal (string Sentence, string Detail) DescribeStep(int index)
     {
         var card = Board.Cards[index];
         var end = Board.Cards.ElementAtOrDefault(index + 1)?.FirstRow ?? int.MaxValue;

@@ -11,7 +11,7 @@ namespace Interview.Playback.Runs;
 /// What a URL resolves to. It may request a run that still has to be randomly generated, finished, or found.
 /// </summary>
 /// <param name="Address">The address of the result.</param>
-internal sealed record ResolvedRun(ScenarioPageUrl Address)
+public sealed record ResolvedRun(ScenarioPageUrl Address)
 {
     private const int RandomSteps = 60;
 
@@ -27,7 +27,7 @@ internal sealed record ResolvedRun(ScenarioPageUrl Address)
     /// <summary>The search that was made, or null.</summary>
     public RunSearch? Search { get; private init; }
 
-    public static ResolvedRun Resolve(ScenarioPageUrl address, ILookup<string, string> query, RunRenamer names)
+    internal static ResolvedRun Resolve(ScenarioPageUrl address, ILookup<string, string> query, RunRenamer names)
     {
         if (address.State.Scenario is not IPlayableScenario playable)
         {
@@ -58,7 +58,7 @@ internal sealed record ResolvedRun(ScenarioPageUrl Address)
     }
 
     /// <summary>Plays the search result from the step where the search started.</summary>
-    public ResolvedRun WithSearch(RunSearch search)
+    internal ResolvedRun WithSearch(RunSearch search)
     {
         if (search.Answer.Choices is not { } choices)
         {

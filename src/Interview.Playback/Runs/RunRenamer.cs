@@ -12,7 +12,7 @@ namespace Interview.Playback.Runs;
 
 /// <summary>Applies the names from a scenario's file to a run, so the whole page uses the same ones.</summary>
 /// <remarks>The run itself keeps its IDs: links and the pointers of stories depend on them.</remarks>
-internal sealed partial class RunRenamer(ScenarioStory? story)
+public sealed partial class RunRenamer(ScenarioStory? story)
 {
     private const string Article = "the ";
 
@@ -23,7 +23,7 @@ internal sealed partial class RunRenamer(ScenarioStory? story)
     public RunTerms Terms { get; } = new(story?.Terms ?? ImmutableSortedDictionary<string, string>.Empty);
 
     /// <summary>The name of a process on the stage.</summary>
-    public string GetNodeName(string id)
+    internal string GetNodeName(string id)
     {
         var name = FindNounPhrase(id) ?? id;
         return Prose.Capitalize(name.StartsWith(Article, StringComparison.Ordinal) ? name[Article.Length..] : name);
@@ -38,18 +38,18 @@ internal sealed partial class RunRenamer(ScenarioStory? story)
     }
 
     /// <summary>A step's name. Keeps the lowercase first letter in "a: P1 sends m1" or "m1 is lost".</summary>
-    public string FormatStep(string name)
+    internal string FormatStep(string name)
     {
         var startsWithId = name.Length > 1 && (name[1] == ':' || char.IsAsciiDigit(name[1]));
         var sentence = startsWithId ? name : Prose.Capitalize(name);
         return Rewrite(Terms.Phrases.DescribeStep(sentence));
     }
 
-    public Trace RewriteTrace(Trace trace) => new(
+    internal Trace RewriteTrace(Trace trace) => new(
         [.. trace.Lanes.Select(lane => new Lane(GetNodeName(lane.Id), lane.Role))],
         [.. trace.Events.Select(RewriteEvent)]);
 
-    public ScenarioRun RewriteRun(ScenarioRun run) => run with
+    internal ScenarioRun RewriteRun(ScenarioRun run) => run with
     {
         Facts = [.. run.Facts.Select(RewriteFact)],
         Verdicts =

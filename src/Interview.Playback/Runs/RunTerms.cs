@@ -5,15 +5,15 @@ using Interview.Questions.Stories;
 namespace Interview.Playback.Runs;
 
 /// <summary>The variables and phrases of a run in a story's own words.</summary>
-internal sealed partial class RunTerms(ImmutableSortedDictionary<string, string> terms)
+public sealed partial class RunTerms(ImmutableSortedDictionary<string, string> terms)
 {
     public PhraseReplacer Phrases { get; } = new(terms);
 
     /// <summary>A variable's display name, or empty if readers don't need it.</summary>
-    public string GetName(string variable) => terms.GetValueOrDefault(variable, variable);
+    internal string GetName(string variable) => terms.GetValueOrDefault(variable, variable);
 
     /// <summary>Renames the variables in the text's comparisons.</summary>
-    public string RenameVariables(string text)
+    internal string RenameVariables(string text)
     {
         if (terms.IsEmpty)
         {

@@ -8,10 +8,10 @@ namespace Interview.Playback.Runs;
 
 /// <summary>The URL of a scenario page: what it shows, and the state preserved across links.</summary>
 /// <param name="State">What it shows.</param>
-internal sealed record ScenarioPageUrl(ScenarioState State)
+public sealed record ScenarioPageUrl(ScenarioState State)
 {
     /// <summary>The query key that replays the previous run with the URL's settings.</summary>
-    public const string ReplayKey = "follow";
+    internal const string ReplayKey = "follow";
 
     /// <summary>The query key for the seed of a random run.</summary>
     public const string RandomKey = "random";
@@ -23,7 +23,7 @@ internal sealed record ScenarioPageUrl(ScenarioState State)
     public const string FindKey = "find";
 
     /// <summary>The query key that opens the player at one of its steps, and waits there.</summary>
-    public const string StepKey = "step";
+    internal const string StepKey = "step";
 
     private const string PreviousRunKey = "was";
     private const string DelayedKey = "late";
@@ -51,7 +51,7 @@ internal sealed record ScenarioPageUrl(ScenarioState State)
     ];
 
     /// <summary>Parses a URL, ignoring any invalid preserved state.</summary>
-    public static ScenarioPageUrl Parse(IScenario scenario, ILookup<string, string> query, SettingWords words)
+    internal static ScenarioPageUrl Parse(IScenario scenario, ILookup<string, string> query, SettingWords words)
     {
         var stateParameters = query.Where(group => !IsPageKey(group.Key))
             .SelectMany(group => group.Select(value => KeyValuePair.Create(group.Key, value)));
@@ -70,7 +70,7 @@ internal sealed record ScenarioPageUrl(ScenarioState State)
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
 
     /// <summary>The same URL, remembering the current run if the user steered it.</summary>
-    public ScenarioPageUrl WithRunInHistory()
+    internal ScenarioPageUrl WithRunInHistory()
     {
         if (State.Choices is not { IsEmpty: false })
         {
@@ -85,7 +85,7 @@ internal sealed record ScenarioPageUrl(ScenarioState State)
     public string BuildUrl(ScenarioState next) => (WithRunInHistory() with { State = next }).Url;
 
     /// <summary>Adds a way back to the current run to any URL of the scenario.</summary>
-    public string BuildUrl(string address) =>
+    internal string BuildUrl(string address) =>
         UrlQuery.Append(address, (WithRunInHistory() with { DelayedMessages = [] }).PreservedQuery);
 
     /// <summary>The URL that returns to a previous run.</summary>

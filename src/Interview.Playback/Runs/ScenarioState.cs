@@ -12,12 +12,12 @@ public sealed record ScenarioState
     internal const string SeedKey = "seed";
     internal const string AskKey = "ask";
     internal const string PredictedKey = "said";
-    internal const string RunKey = "run";
+    public const string RunKey = "run";
     internal const string SteeredKey = "by-hand";
-    internal const string AtKey = "at";
+    public const string AtKey = "at";
     internal const string ComparisonKey = "beside";
-    internal const string SelectionKey = "selected";
-    internal const string Yes = "yes";
+    public const string SelectionKey = "selected";
+    public const string Yes = "yes";
 
     internal ScenarioState(IScenario scenario, SettingWords words, SettingsReading reading)
     {
@@ -98,7 +98,7 @@ public sealed record ScenarioState
     }
 
     /// <summary>Parses a URL. Invalid values are replaced and reported.</summary>
-    public static ScenarioState Parse(
+    internal static ScenarioState Parse(
         IScenario scenario, IEnumerable<KeyValuePair<string, string>> query, SettingWords? words = null) =>
         new ScenarioQueryParser(scenario, query, words ?? SettingWords.None).Parse();
 
@@ -115,7 +115,7 @@ public sealed record ScenarioState
         Comparison is { } change ? Settings.With(change.Parameter.Name, change.To).Settings : null;
 
     /// <summary>Creates a playback of the run, positioned at the current step.</summary>
-    public IPlayback CreatePlayback()
+    internal IPlayback CreatePlayback()
     {
         var playback = Choices is { } choices
             ? ((IPlayableScenario)Scenario).Steered(Settings, choices)
@@ -129,7 +129,7 @@ public sealed record ScenarioState
     /// <param name="value">
     /// The value to compare. If it conflicts with the other settings, it's rejected with a notice.
     /// </param>
-    public ScenarioState WithComparison(string? parameter, string value)
+    internal ScenarioState WithComparison(string? parameter, string value)
     {
         var changed = Scenario.Parameters.FirstOrDefault(known => known.Name == parameter);
         if (changed is null)

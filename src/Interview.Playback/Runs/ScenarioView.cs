@@ -24,49 +24,49 @@ public sealed class ScenarioView
         Names = new RunRenamer(story);
     }
 
-    internal ScenarioStory? Story { get; }
+    public ScenarioStory? Story { get; }
 
-    internal ILookup<string, string> Query { get; }
+    public ILookup<string, string> Query { get; }
 
     /// <summary>The run that the URL resolves to.</summary>
-    internal ResolvedRun Resolved { get; }
+    public ResolvedRun Resolved { get; }
 
-    internal RunRenamer Names { get; }
+    public RunRenamer Names { get; }
 
-    internal ScenarioPageUrl Address => Resolved.Address;
+    public ScenarioPageUrl Address => Resolved.Address;
 
-    internal ScenarioState State => Address.State;
+    public ScenarioState State => Address.State;
 
-    internal IScenario Scenario => State.Scenario;
+    public IScenario Scenario => State.Scenario;
 
     /// <summary>The scenario's run for the current settings.</summary>
-    internal ScenarioRun Run => field ??= _runs.GetRun(State, Story);
+    public ScenarioRun Run => field ??= _runs.GetRun(State, Story);
 
     /// <summary>The scenario's run, rewritten with the stage's display names.</summary>
-    internal ScenarioRun RenamedRun => field ??= Names.RewriteRun(Run);
+    public ScenarioRun RenamedRun => field ??= Names.RewriteRun(Run);
 
     /// <summary>The run that was steered or found by a search, or null if the default run is shown.</summary>
-    internal SteeredRun? Steered =>
+    public SteeredRun? Steered =>
         field ??= State.Choices is null ? null : new SteeredRun(State, SteeredStory, Resolved.Search?.Property.Name);
 
     /// <summary>The run on the stage.</summary>
-    internal StagedRun Staged => field ??= CreateStagedRun();
+    public StagedRun Staged => field ??= CreateStagedRun();
 
     /// <summary>The events of the run on the stage.</summary>
-    internal Trace Trace => field ??= Steered?.Trace ?? Names.RewriteTrace(Narrator.Trace);
+    public Trace Trace => field ??= Steered?.Trace ?? Names.RewriteTrace(Narrator.Trace);
 
-    internal bool IsRace => RaceNarrator.Narrates(Scenario);
+    public bool IsRace => RaceNarrator.Narrates(Scenario);
 
     /// <summary>What the widget shows. A race widget shows runs and steps itself, without the stage.</summary>
-    internal ScenarioState WidgetState => field ??= RaceLinks.Resolve(State);
+    public ScenarioState WidgetState => field ??= RaceLinks.Resolve(State);
 
     /// <summary>Whether the page plays a run on the stage instead of showing its result.</summary>
-    internal bool IsPlayback => WidgetState is { Choices: not null } or { At: not null }
+    public bool IsPlayback => WidgetState is { Choices: not null } or { At: not null }
         || (!IsRace && (Resolved.Search is not null || Step is not null));
 
     /// <summary>The moment that the stage opens at.</summary>
     /// <remarks>In the default run, each step is one event, for compatibility with existing URLs.</remarks>
-    internal int Start
+    public int Start
     {
         get
         {
@@ -97,9 +97,9 @@ public sealed class ScenarioView
     }
 
     /// <summary>Whether the stage starts playing when the page opens.</summary>
-    internal bool Autoplays => Resolved.Plays || (Resolved.Search is null && State is { Choices: null, At: 0 });
+    public bool Autoplays => Resolved.Plays || (Resolved.Search is null && State is { Choices: null, At: 0 });
 
-    internal Narrator Narrator => field ??= Narrator.Create(Story, State.Settings, Run, State.Selection);
+    public Narrator Narrator => field ??= Narrator.Create(Story, State.Settings, Run, State.Selection);
 
     private ScenarioStory? SteeredStory =>
         Story is null ? null : Story with { Names = Story.Names.SetItems(Narrator.SteeredNames) };
@@ -112,7 +112,7 @@ public sealed class ScenarioView
     /// <param name="story">Its story, or null.</param>
     /// <param name="query">The query string. The story's defaults supply what it omits.</param>
     /// <param name="runs">The cache of computed runs.</param>
-    internal static ScenarioView Parse(IScenario scenario, ScenarioStory? story, string? query, SituationRunCache runs)
+    public static ScenarioView Parse(IScenario scenario, ScenarioStory? story, string? query, SituationRunCache runs)
     {
         var given = UrlQuery.Parse(query, defaults: story?.Defaults);
         var words = story.GetSettingWords();
@@ -122,11 +122,11 @@ public sealed class ScenarioView
     }
 
     /// <summary>The query that a page's bare URL stands for: the first preset, with every setting.</summary>
-    internal static string GetOpeningQuery(IScenario scenario, ScenarioStory? story) =>
+    public static string GetOpeningQuery(IScenario scenario, ScenarioStory? story) =>
         Settings.Read(scenario, story?.Situations[0].Settings ?? "").Settings.Query;
 
     /// <summary>The same page after a search.</summary>
-    internal ScenarioView WithSearch(RunSearch search) => new(Story, Query, _runs, Resolved.WithSearch(search));
+    public ScenarioView WithSearch(RunSearch search) => new(Story, Query, _runs, Resolved.WithSearch(search));
 
     private StagedRun CreateStagedRun()
     {

@@ -3,7 +3,7 @@ using System.Text.Encodings.Web;
 namespace Interview.Playback.Runs;
 
 /// <summary>Reads and writes the query of a scenario's URL.</summary>
-internal static class UrlQuery
+public static class UrlQuery
 {
     /// <summary>Appends the parameters that have a value, ahead of any fragment.</summary>
     public static string Append(string url, IEnumerable<KeyValuePair<string, string?>> parameters)
@@ -25,7 +25,7 @@ internal static class UrlQuery
         .ToLookup(pair => Decode(pair[0]), pair => Decode(pair.ElementAtOrDefault(1) ?? ""), StringComparer.Ordinal);
 
     /// <summary>Parses a query, and adds each parameter of the defaults that it lacks.</summary>
-    public static ILookup<string, string> Parse(string? query, string? defaults) => Parse(query)
+    internal static ILookup<string, string> Parse(string? query, string? defaults) => Parse(query)
         .UnionBy(Parse(defaults), group => group.Key, StringComparer.Ordinal)
         .SelectMany(group => group, (group, value) => (group.Key, Value: value))
         .ToLookup(pair => pair.Key, pair => pair.Value, StringComparer.Ordinal);

@@ -12,7 +12,7 @@ namespace Interview.Playback.Search;
 /// <param name="Answer">The answer in full.</param>
 /// <param name="From">The step at which it began.</param>
 /// <param name="States">How many states it saw.</param>
-internal sealed record RunSearch(ModelProperty Property, SearchAnswer Answer, int From, long States)
+public sealed record RunSearch(ModelProperty Property, SearchAnswer Answer, int From, long States)
 {
     public const string FromKey = "find-from";
     public const string StatesKey = "find-states";

@@ -10,7 +10,7 @@ using Interview.Simulation.Scenarios;
 namespace Interview.Playback.Search;
 
 /// <summary>Describes search results. An incomplete search never claims that an invariant holds.</summary>
-internal static class SearchText
+public static class SearchText
 {
     /// <summary>A property's display text: the scenario's own sentence, if it has one.</summary>
     public static string GetTitle(IScenario scenario, ModelProperty property)
@@ -26,7 +26,7 @@ internal static class SearchText
     /// <param name="from">The step from which it was searched; 0 for the start.</param>
     /// <param name="bounds">The search's limits.</param>
     /// <param name="assumptions">The sentence that qualifies a proof.</param>
-    public static SearchAnswer BuildAnswer(
+    internal static SearchAnswer BuildAnswer(
         PropertyKind kind, Finding found, int from, SearchBounds bounds, string? assumptions = null)
     {
         var caveat = assumptions is null ? "" : $" {assumptions}";
@@ -62,7 +62,7 @@ internal static class SearchText
     }
 
     /// <summary>The result of counting runs.</summary>
-    public static SearchAnswer BuildAnswer(RunCount count) => count.End switch
+    internal static SearchAnswer BuildAnswer(RunCount count) => count.End switch
     {
         CountEnd.Complete => new("remark", "All runs counted", $"{FormatStates(count.States)} visited.")
         {

@@ -12,7 +12,7 @@ public sealed record LaneHeader(double X, string Name, ImmutableArray<string> Ro
     private const double CharWidth = 6.2;
 
     /// <summary>The headers of all lanes.</summary>
-    public static ImmutableArray<LaneHeader> CreateAll(Trace trace, SpaceTimeLayout layout, double laneDistance) =>
+    internal static ImmutableArray<LaneHeader> CreateAll(Trace trace, SpaceTimeLayout layout, double laneDistance) =>
     [
         .. trace.Lanes.Zip(layout.Lanes, (lane, line) => new LaneHeader(
             line.Start.X, lane.Id, WrapLines(lane.Role, (int)(laneDistance / CharWidth)))),

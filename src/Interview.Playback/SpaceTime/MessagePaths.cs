@@ -45,7 +45,7 @@ public sealed class MessagePaths
     public string Crosses => _crosses.ToString();
 
     /// <summary>The point at a distance from one point on the way to another.</summary>
-    public static Point MoveToward(Point from, Point to, double distance)
+    internal static Point MoveToward(Point from, Point to, double distance)
     {
         var dx = to.X - from.X;
         var dy = to.Y - from.Y;

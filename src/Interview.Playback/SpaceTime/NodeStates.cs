@@ -11,7 +11,7 @@ public sealed record NodeStates(ImmutableArray<string> Variables, ImmutableArray
     /// <summary>Reads the state from a trace.</summary>
     /// <param name="first">The index of the first event of the last step.</param>
     /// <param name="now">The index of the last event; -1 before the first.</param>
-    public static NodeStates Compute(Trace trace, int first, int now)
+    internal static NodeStates Compute(Trace trace, int first, int now)
     {
         var after = trace.StateAfter(now);
         var changed = trace.Events.Take(now + 1).Skip(first)

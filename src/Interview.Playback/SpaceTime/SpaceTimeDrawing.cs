@@ -74,7 +74,7 @@ public sealed class SpaceTimeDrawing
 
     /// <summary>The vertical center of an event's row.</summary>
     /// <param name="index">The index of the event; -1 for the time before the first.</param>
-    public double GetRowY(int index) => index < 0 ? 0 : Layout.Events[Math.Min(index, Layout.Events.Length - 1)].Y;
+    internal double GetRowY(int index) => index < 0 ? 0 : Layout.Events[Math.Min(index, Layout.Events.Length - 1)].Y;
 
     /// <summary>The position between an event and the next one.</summary>
     /// <param name="index">The index of the event; -1 for the time before the first.</param>

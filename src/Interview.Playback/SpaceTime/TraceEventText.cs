@@ -4,7 +4,7 @@ using Interview.Simulation.Traces;
 namespace Interview.Playback.SpaceTime;
 
 /// <summary>Formats a trace event as text.</summary>
-internal static class TraceEventText
+public static class TraceEventText
 {
     private const decimal MicrosecondsInSecond = 1_000_000;
 

@@ -4,15 +4,15 @@ using Interview.Simulation.Scenarios;
 namespace Interview.Playback.Stage;
 
 /// <summary>Maps settings to a situation, and back.</summary>
-internal static class SituationExtensions
+public static class SituationExtensions
 {
     /// <summary>The situation with exactly these settings, or null.</summary>
-    public static Situation? FindSituation(this ScenarioStory story, IScenario scenario, Settings settings) =>
+    internal static Situation? FindSituation(this ScenarioStory story, IScenario scenario, Settings settings) =>
         story.Situations.FirstOrDefault(
             situation => Settings.Read(scenario, situation.Settings).Settings.Equals(settings));
 
     /// <summary>The situation whose written moments tell this very run, or null if the narrator has to.</summary>
-    public static Situation? FindWritten(
+    internal static Situation? FindWritten(
         this ScenarioStory story, IScenario scenario, Settings settings, ulong seed, string selection)
     {
         if (seed != SituationRunCache.Seed || selection.Length > 0)
@@ -24,7 +24,7 @@ internal static class SituationExtensions
     }
 
     /// <summary>The labels of the settings and their values, as the widget's controls show them.</summary>
-    public static SettingWords GetSettingWords(this ScenarioStory? story)
+    internal static SettingWords GetSettingWords(this ScenarioStory? story)
     {
         if (story is null)
         {

@@ -33,7 +33,7 @@ public sealed record StagedRun(string Promise, Situation Situation)
         JsonOptions);
 
     /// <summary>The JSON for a still image of the moment that decides the run.</summary>
-    internal string Still => JsonSerializer.Serialize(
+    public string Still => JsonSerializer.Serialize(
         new
         {
             Picture = Picture.ToJson(),
@@ -65,7 +65,7 @@ public sealed record StagedRun(string Promise, Situation Situation)
     }
 
     /// <summary>The same run with its text rewritten, such as with different server names.</summary>
-    internal StagedRun WithRewrittenText(Func<string, string> words) => this with
+    public StagedRun WithRewrittenText(Func<string, string> words) => this with
     {
         Promise = words(Promise),
         Picture = Picture,

@@ -14,7 +14,7 @@ namespace Interview.Playback.Steering;
 /// <summary>
 /// A run that was steered or found by a search, with its full trace and the choices at the current step.
 /// </summary>
-internal sealed class SteeredRun
+public sealed class SteeredRun
 {
     private readonly IPlayback _playback;
     private readonly ScenarioStory? _story;
@@ -77,7 +77,7 @@ internal sealed class SteeredRun
     /// <summary>The run for the stage.</summary>
     /// <param name="example">The scenario's own run under the same settings.</param>
     /// <param name="opening">The opening narration for a run that the user didn't steer.</param>
-    public StagedRun ToStagedRun(ScenarioRun example, (string Happens, string Why)? opening = null)
+    internal StagedRun ToStagedRun(ScenarioRun example, (string Happens, string Why)? opening = null)
     {
         var name = Promise.Property.Name;
         var invariant = _state.Scenario.Invariants.FirstOrDefault(candidate => candidate.Name == name);

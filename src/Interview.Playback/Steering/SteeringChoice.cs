@@ -4,7 +4,7 @@ namespace Interview.Playback.Steering;
 /// <param name="Kind">The kind of action.</param>
 /// <param name="Name">The label in the list of choices.</param>
 /// <param name="Node">The node that it happens at; null where it has none.</param>
-internal sealed record SteeringChoice(SteeringChoiceKind Kind, string Name, string? Node)
+public sealed record SteeringChoice(SteeringChoiceKind Kind, string Name, string? Node)
 {
     /// <summary>The URL that applies the choice, or null if it's disabled.</summary>
     public string? Address { get; init; }
@@ -17,7 +17,7 @@ internal sealed record SteeringChoice(SteeringChoiceKind Kind, string Name, stri
 }
 
 /// <summary>The kinds of choices, in display order.</summary>
-internal enum SteeringChoiceKind
+public enum SteeringChoiceKind
 {
     Deliver,
     Step,
@@ -36,4 +36,4 @@ internal enum SteeringChoiceKind
 /// <param name="Label">What it says, in a few words.</param>
 /// <param name="Sentence">The description of the send event.</param>
 /// <param name="IsLate">Whether the reader has delayed it.</param>
-internal sealed record InFlightMessage(int Message, string From, string To, string Label, string Sentence, bool IsLate);
+public sealed record InFlightMessage(int Message, string From, string To, string Label, string Sentence, bool IsLate);

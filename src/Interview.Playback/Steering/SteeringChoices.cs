@@ -8,7 +8,7 @@ namespace Interview.Playback.Steering;
 
 /// <summary>The enabled and disabled choices at a steered run's current step, and the messages in flight.</summary>
 /// <remarks>Models have no notion of delay, so a delayed message is delivered after the others.</remarks>
-internal sealed class SteeringChoices
+public sealed class SteeringChoices
 {
     private const int MaxStepsAhead = 60;
 
@@ -40,7 +40,7 @@ internal sealed class SteeringChoices
     /// <summary>Continues a run without faults until it ends or violates an invariant.</summary>
     /// <param name="run">The run, which is left at its new last step.</param>
     /// <param name="delayed">The messages that go last.</param>
-    public static void ContinueWithoutFaults(IPlayback run, ImmutableArray<int> delayed)
+    internal static void ContinueWithoutFaults(IPlayback run, ImmutableArray<int> delayed)
     {
         var initialViolations = CountViolations();
         for (var step = 0; step < MaxStepsAhead && CountViolations() == initialViolations; step++)

@@ -7,7 +7,7 @@ using Interview.Questions.Reading;
 namespace Interview.Playback.Widgets;
 
 /// <summary>Reads and checks the slots that a figure's link fills, as in <c>hot-key?slot.item=video</c>.</summary>
-internal static class FigureSlots
+public static class FigureSlots
 {
     private const int MaxLength = 60;
 

@@ -6,7 +6,7 @@ using Interview.Simulation.Scenarios;
 namespace Interview.Playback.Widgets;
 
 /// <summary>Everything that a widget's frame depends on.</summary>
-internal sealed record FrameKey(IScenario Scenario, Settings Settings, ulong Seed, string Selection)
+public sealed record FrameKey(IScenario Scenario, Settings Settings, ulong Seed, string Selection)
 {
     /// <summary>A figure's own words, from <see cref="FigureSlots.Filter"/>.</summary>
     public string Slots { get; init; } = "";

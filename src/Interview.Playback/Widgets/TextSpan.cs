@@ -3,10 +3,10 @@ using System.Text.RegularExpressions;
 namespace Interview.Playback.Widgets;
 
 /// <summary>Part of a sentence or a formula, in the color of the quantity that it stands for.</summary>
-internal sealed partial record TextSpan(string Text, int? Hue = null)
+public sealed partial record TextSpan(string Text, int? Hue = null)
 {
     /// <summary>Parses the markup that <see cref="Narrators.ScenarioResult"/> describes.</summary>
-    public static IEnumerable<TextSpan> Parse(string markup, IReadOnlyList<WidgetControl> controls)
+    internal static IEnumerable<TextSpan> Parse(string markup, IReadOnlyList<WidgetControl> controls)
     {
         var position = 0;
         foreach (Match match in ColoredTextRegex().Matches(markup))
@@ -21,7 +21,7 @@ internal sealed partial record TextSpan(string Text, int? Hue = null)
         yield return new TextSpan(markup[position..]);
     }
 
-    public static string RemoveColors(string markup) => ColoredTextRegex().Replace(markup, "${text}");
+    internal static string RemoveColors(string markup) => ColoredTextRegex().Replace(markup, "${text}");
 
     [GeneratedRegex(@"\[(?<key>[a-z0-9-]+)\|(?<text>[^\]]*)\]", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex ColoredTextRegex();

@@ -8,7 +8,7 @@ namespace Interview.Playback.Widgets;
 /// <param name="Parameter">The setting that it changes.</param>
 /// <param name="Label">Its name.</param>
 /// <param name="Values">The values that it offers, as in URLs.</param>
-internal sealed record WidgetControl(Parameter Parameter, string Label, ImmutableArray<string> Values)
+public sealed record WidgetControl(Parameter Parameter, string Label, ImmutableArray<string> Values)
 {
     /// <summary>A few words beside the label.</summary>
     public string Note { get; init; } = "";
@@ -56,7 +56,7 @@ internal sealed record WidgetControl(Parameter Parameter, string Label, Immutabl
     });
 
     /// <summary>Adds a slider stop or an option for the value in each of the given settings.</summary>
-    public WidgetControl Including(IEnumerable<Settings> required)
+    internal WidgetControl Including(IEnumerable<Settings> required)
     {
         var values = Values.Union(required.Select(settings => settings.Text(Name)), StringComparer.Ordinal);
         return Parameter switch

@@ -9,7 +9,7 @@ using Interview.Simulation.Scenarios;
 namespace Interview.Playback.Widgets;
 
 /// <summary>The parts of a scenario's widget that don't depend on its settings.</summary>
-internal sealed class WidgetDefinition
+public sealed class WidgetDefinition
 {
     private const int DefaultMainControls = 3;
 
@@ -37,7 +37,7 @@ internal sealed class WidgetDefinition
 
     public ImmutableArray<Challenge> Challenges { get; }
 
-    public string GetLabel(DesignOutcome outcome) =>
+    internal string GetLabel(DesignOutcome outcome) =>
         Story?.Legend.GetValueOrDefault(outcome.ToString().ToLowerInvariant()) ?? outcome.ToString();
 
     /// <summary>The story's situations, and then each fix that none of them applies.</summary>

@@ -14,7 +14,7 @@ using Interview.Simulation.Scenarios;
 namespace Interview.Playback.Widgets;
 
 /// <summary>Everything that a widget shows for one set of settings. Its script only displays it.</summary>
-internal sealed record WidgetFrame
+public sealed record WidgetFrame
 {
     public static readonly JsonSerializerOptions JsonOptions = new(JsonSerializerDefaults.Web)
     {
@@ -171,7 +171,7 @@ internal sealed record WidgetFrame
     }
 
     /// <summary>Creates a frame that's only a sentence and the end of a picture.</summary>
-    public static WidgetFrame CreateStill(
+    internal static WidgetFrame CreateStill(
         StageScene picture,
         string sentence,
         DesignOutcome outcome = DesignOutcome.Holds,
@@ -211,7 +211,7 @@ internal sealed record WidgetFrame
     }
 
     /// <summary>Replaces the sentence with a text's first line, and the formula with the rest, if any.</summary>
-    public WidgetFrame WithHeadline(string text)
+    internal WidgetFrame WithHeadline(string text)
     {
         var lines = text.Split('\n', 2);
         if (lines.Length == 1)

@@ -14,7 +14,7 @@ public sealed class WidgetModel
     /// <param name="settings">The settings that it opens on.</param>
     /// <param name="frame">Their result.</param>
     /// <param name="presets">Replaces the scenario's presets. The settings in which they differ stay in view.</param>
-    internal WidgetModel(
+    public WidgetModel(
         WidgetDefinition definition, Settings settings, WidgetFrame frame, IReadOnlyList<WidgetPreset>? presets = null)
     {
         Definition = definition;
@@ -39,7 +39,7 @@ public sealed class WidgetModel
     }
 
     /// <summary>Lays out a widget without a scenario, such as a program's.</summary>
-    internal WidgetModel(WidgetFrame frame, string pageUrl, params ImmutableArray<WidgetControl> controls)
+    public WidgetModel(WidgetFrame frame, string pageUrl, params ImmutableArray<WidgetControl> controls)
     {
         Frame = frame;
         PageUrl = pageUrl;
@@ -48,21 +48,21 @@ public sealed class WidgetModel
         MainControls = controls;
     }
 
-    internal WidgetDefinition Definition => field ?? throw new InvalidOperationException("There's no scenario.");
+    public WidgetDefinition Definition => field ?? throw new InvalidOperationException("There's no scenario.");
 
-    internal SettingWords Words { get; init; } = SettingWords.None;
+    public SettingWords Words { get; init; } = SettingWords.None;
 
-    internal Func<DesignOutcome, string> GetLabel { get; init; } = outcome => $"{outcome}";
+    public Func<DesignOutcome, string> GetLabel { get; init; } = outcome => $"{outcome}";
 
     /// <summary>The settings, if any, as a query.</summary>
-    internal string Query { get; init; } = "";
+    public string Query { get; init; } = "";
 
-    internal WidgetFrame Frame { get; }
+    public WidgetFrame Frame { get; }
 
-    internal string? Assumptions { get; }
+    public string? Assumptions { get; }
 
     /// <summary>The frame for the script. A read-only board is already in the page, and never needed again.</summary>
-    internal string FrameJson
+    public string FrameJson
     {
         get
         {
@@ -73,19 +73,19 @@ public sealed class WidgetModel
     }
 
     /// <summary>The presets, each with all of its settings.</summary>
-    internal ImmutableArray<WidgetPreset> Presets { get; }
+    public ImmutableArray<WidgetPreset> Presets { get; }
 
-    internal ImmutableArray<WidgetControl> Controls { get; }
+    public ImmutableArray<WidgetControl> Controls { get; }
 
-    internal ImmutableArray<WidgetControl> MainControls { get; }
+    public ImmutableArray<WidgetControl> MainControls { get; }
 
     /// <summary>Puts an embed's own node names into a label.</summary>
-    internal Func<string, string> Rename { get; init; } = label => label;
+    public Func<string, string> Rename { get; init; } = label => label;
 
-    internal string PageUrl { get; }
+    public string PageUrl { get; }
 
     /// <summary>The script that draws the picture.</summary>
-    internal string PainterUrl => Frame.Race is null
+    public string PainterUrl => Frame.Race is null
         ? $"/simulations/stage/{Frame.Picture.GetProperty("kind")}.js"
         : "/simulations/widget/race.js";
 }

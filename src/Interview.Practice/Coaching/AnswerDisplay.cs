@@ -1,7 +1,7 @@
 namespace Interview.Practice.Coaching;
 
 /// <summary>What a question shows after an answer. A later member is asked first.</summary>
-internal enum AnswerDisplay
+public enum AnswerDisplay
 {
     Text,
 

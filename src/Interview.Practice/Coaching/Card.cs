@@ -10,11 +10,11 @@ namespace Interview.Practice.Coaching;
 /// <param name="Skill">The result of replaying the answers to all of its questions.</param>
 /// <param name="Last">The latest of those answers.</param>
 /// <param name="WasEverMissed">Whether any of them was a miss.</param>
-internal sealed record Card(string Subject, SkillRecord Skill, DayAnswer Last, bool WasEverMissed)
+public sealed record Card(string Subject, SkillRecord Skill, DayAnswer Last, bool WasEverMissed)
 {
     public DateOnly DueOn => DateOnly.FromDateTime(Skill.Memory!.DueAt.DateTime);
 
-    public static Card After(Card? before, string subject, DayAnswer answer, SpacedRepetition schedule)
+    internal static Card After(Card? before, string subject, DayAnswer answer, SpacedRepetition schedule)
     {
         var score = answer.IsRight ? 1 : 0;
         var review = new PastAnswer(subject, Midnight(answer.Day), score, score, answer.Confidence);

@@ -5,7 +5,7 @@ namespace Interview.Practice.Coaching;
 
 /// <summary>Builds a learner's daily study list for an interview, as a pure function of its input.</summary>
 /// <remarks>content/docs/study-reference.md has the rules in words.</remarks>
-internal static class Coach
+public static class Coach
 {
     /// <summary>Builds today's list from the state at the start of the day, and checks off later work.</summary>
     public static CoachedDay Plan(Syllabus syllabus, Goal goal, StudyHistory history, DateOnly today)
@@ -89,7 +89,7 @@ internal static class Coach
 
 /// <summary>A learner's day: its list, and what comes after it.</summary>
 /// <remarks>Most pages only need the list, so the rest is computed when it's asked for.</remarks>
-internal sealed class CoachedDay(DayList list, Countdown countdown, StudyProgress progress)
+public sealed class CoachedDay(DayList list, Countdown countdown, StudyProgress progress)
 {
     public DayList List => list;
 

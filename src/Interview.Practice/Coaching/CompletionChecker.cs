@@ -3,9 +3,9 @@ namespace Interview.Practice.Coaching;
 /// <summary>Checks off the items of a list by what was done on its day.</summary>
 /// <param name="progress">The learner's progress, including that day.</param>
 /// <param name="answers">The answers of that day, oldest first.</param>
-internal sealed class CompletionChecker(DateOnly day, StudyProgress progress, IReadOnlyList<DayAnswer> answers)
+public sealed class CompletionChecker(DateOnly day, StudyProgress progress, IReadOnlyList<DayAnswer> answers)
 {
-    public DayItem Mark(DayItem item)
+    internal DayItem Mark(DayItem item)
     {
         if (!item.Lessons.IsEmpty)
         {

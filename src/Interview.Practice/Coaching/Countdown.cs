@@ -6,12 +6,12 @@ namespace Interview.Practice.Coaching;
 /// <param name="Start">The first day of the plan, or the day after the previous interview.</param>
 /// <param name="Interview">The date of the nearest interview; null if none is ahead.</param>
 /// <param name="Days">The dates to study on; empty without an interview.</param>
-internal sealed record Countdown(DateOnly Start, DateOnly? Interview, ImmutableArray<DateOnly> Days)
+public sealed record Countdown(DateOnly Start, DateOnly? Interview, ImmutableArray<DateOnly> Days)
 {
     /// <summary>The value of days left when there is no interview date.</summary>
-    public const int NoDate = int.MaxValue;
+    internal const int NoDate = int.MaxValue;
 
-    public static Countdown Of(Goal goal, DateOnly today)
+    internal static Countdown Of(Goal goal, DateOnly today)
     {
         var firstDay = goal.First < today ? goal.First : today;
         var daysAfterPastInterviews = goal.Interviews.Where(date => date < today).Select(date => date.AddDays(1));

@@ -6,7 +6,7 @@ namespace Interview.Practice.Coaching;
 /// <param name="Activity">What to do.</param>
 /// <param name="Subjects">The topics, lookup, drill, scenario, design, stage, or exercise to work on.</param>
 /// <param name="Minutes">How long it takes.</param>
-internal sealed record DayItem(Activity Activity, ImmutableArray<string> Subjects, double Minutes)
+public sealed record DayItem(Activity Activity, ImmutableArray<string> Subjects, double Minutes)
 {
     /// <summary>A key that's unique within the day and contains no spaces.</summary>
     public string Key => Gap is null ? $"{Activity}" : $"{Activity}:{Gap.Subject}";
@@ -33,14 +33,14 @@ internal sealed record DayItem(Activity Activity, ImmutableArray<string> Subject
     /// <summary>Whether the item is postponed because the learner has less time today.</summary>
     public bool Moves { get; init; }
 
-    public static DayItem ForGap(StudyGap gap) => new(Activity.StillOpen, [gap.Subject], StudyGap.Minutes)
+    internal static DayItem ForGap(StudyGap gap) => new(Activity.StillOpen, [gap.Subject], StudyGap.Minutes)
     {
         Gap = gap,
         Lessons = gap.IsRead ? [new Lesson(gap.Subject, HasGuide: true, Question: null)] : [],
     };
 
     /// <summary>Creates an item from the first lessons that fit in the given minutes. It may have none.</summary>
-    public static DayItem FromLessons(Activity activity, IEnumerable<Lesson> lessons, double maxMinutes)
+    internal static DayItem FromLessons(Activity activity, IEnumerable<Lesson> lessons, double maxMinutes)
     {
         var chosen = new List<Lesson>();
         var minutes = 0.0;
@@ -60,7 +60,7 @@ internal sealed record DayItem(Activity Activity, ImmutableArray<string> Subject
 }
 
 /// <summary>The kinds of item in a daily list, in display order.</summary>
-internal enum Activity
+public enum Activity
 {
     /// <summary>A timed design. It comes first, while the learner is fresh.</summary>
     TimedDesign,
@@ -80,7 +80,7 @@ internal enum Activity
 
 /// <summary>The study list for one day.</summary>
 /// <param name="Items">What to do, in order; empty on a day off.</param>
-internal sealed record DayList(DateOnly Day, ImmutableArray<DayItem> Items)
+public sealed record DayList(DateOnly Day, ImmutableArray<DayItem> Items)
 {
     /// <summary>The total duration in minutes, excluding postponed items.</summary>
     public double Minutes => Math.Round(Items.Where(item => !item.Moves).Sum(item => item.Minutes), digits: 6);

@@ -3,7 +3,7 @@ using Interview.Practice.Estimates;
 namespace Interview.Practice.Coaching;
 
 /// <summary>Predicts a learner's score on an exam of new questions, and sets the goal for it.</summary>
-internal static class ExamForecast
+public static class ExamForecast
 {
     public const int ExamLength = 30;
 
@@ -21,7 +21,7 @@ internal static class ExamForecast
 
     /// <summary>Gets the likely scores on an exam that's spread evenly over some topics.</summary>
     /// <returns>Null until half of the topics have an answer.</returns>
-    public static (int From, int To)? Predict(TopicEstimates estimates, IReadOnlyCollection<string> topics)
+    internal static (int From, int To)? Predict(TopicEstimates estimates, IReadOnlyCollection<string> topics)
     {
         var newTopics = topics.Count(topic => estimates.GetStanding(topic) == TopicStanding.New);
         if (topics.Count == 0 || 2 * newTopics > topics.Count)

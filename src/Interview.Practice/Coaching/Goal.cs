@@ -8,10 +8,10 @@ namespace Interview.Practice.Coaching;
 /// <param name="Interviews">The dates of the interviews, in any order; there may be none.</param>
 /// <param name="Level">The level of the questions to aim at: 2 for mid-level, 3 for senior, 4 for staff.</param>
 /// <param name="Minutes">The minutes a day: one of <see cref="MinutesOffered"/>.</param>
-internal sealed record Goal(DateOnly First, ImmutableArray<DateOnly> Interviews, int Level, int Minutes)
+public sealed record Goal(DateOnly First, ImmutableArray<DateOnly> Interviews, int Level, int Minutes)
 {
     /// <summary>The daily minutes for a learner without an interview date.</summary>
-    public const int ShortDay = 45;
+    internal const int ShortDay = 45;
 
     /// <summary>The default daily minutes.</summary>
     public const int UsualDay = 90;

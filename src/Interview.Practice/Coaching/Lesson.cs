@@ -4,7 +4,7 @@ namespace Interview.Practice.Coaching;
 /// <param name="Subject">The topic, or one of the learner's own questions.</param>
 /// <param name="HasGuide">Whether the guide is read first.</param>
 /// <param name="Question">The question to answer, if any.</param>
-internal sealed record Lesson(string Subject, bool HasGuide, string? Question)
+public sealed record Lesson(string Subject, bool HasGuide, string? Question)
 {
     /// <summary>The time that it takes to look at a mistake again.</summary>
     private const double MistakeMinutes = 1;
@@ -20,16 +20,16 @@ internal sealed record Lesson(string Subject, bool HasGuide, string? Question)
 
     public bool NeedsAnswer { get; init; } = Question is not null;
 
-    public static Lesson ForNewTopic(SyllabusTopic topic, StudyProgress progress) =>
+    internal static Lesson ForNewTopic(SyllabusTopic topic, StudyProgress progress) =>
         new(topic.Slug, HasGuide: true, DrawQuestion(topic.Slug, progress, followsGuide: true))
         {
             Minutes = topic.FirstReadingMinutes + progress.Pace.QuestionMinutes,
         };
 
-    public static Lesson ForReview(string subject, StudyProgress progress) =>
+    internal static Lesson ForReview(string subject, StudyProgress progress) =>
         new(subject, HasGuide: false, DrawQuestion(subject, progress)) { Minutes = progress.Pace.QuestionMinutes };
 
-    public static Lesson ForMiss(string topic, StudyProgress progress)
+    internal static Lesson ForMiss(string topic, StudyProgress progress)
     {
         var needsGuide = progress.NeedsGuide(topic);
         var lesson = new Lesson(topic, needsGuide, DrawQuestion(topic, progress, followsGuide: needsGuide));
@@ -51,7 +51,7 @@ internal sealed record Lesson(string Subject, bool HasGuide, string? Question)
     /// misconception that the learner holds.
     /// </summary>
     /// <param name="followsGuide">Whether the guide comes right before it, and so has to prepare for it.</param>
-    public static string DrawQuestion(string subject, StudyProgress progress, bool followsGuide = false)
+    internal static string DrawQuestion(string subject, StudyProgress progress, bool followsGuide = false)
     {
         var topic = progress.Syllabus.FindTopic(subject);
         if (topic is null)

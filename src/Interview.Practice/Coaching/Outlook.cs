@@ -5,7 +5,7 @@ namespace Interview.Practice.Coaching;
 /// <summary>A forecast of the study plan, assuming that the learner keeps their current pace.</summary>
 /// <param name="Days">The lists of the days ahead: up to the interview, or a few without a date.</param>
 /// <param name="Omitted">The topics that won't fit before the interview, in order. Empty without a date.</param>
-internal sealed record Outlook(ImmutableArray<DayList> Days, ImmutableArray<SyllabusTopic> Omitted)
+public sealed record Outlook(ImmutableArray<DayList> Days, ImmutableArray<SyllabusTopic> Omitted)
 {
     public const int PreviewDays = 4;
 
@@ -14,7 +14,7 @@ internal sealed record Outlook(ImmutableArray<DayList> Days, ImmutableArray<Syll
     /// <summary>Simulates the rest of a day and the days after it.</summary>
     /// <param name="today">The current day's list, with its finished items checked off.</param>
     /// <param name="progress">The learner's progress, which is advanced in place to the interview date.</param>
-    public static Outlook Forecast(DayList today, StudyProgress progress, Countdown countdown)
+    internal static Outlook Forecast(DayList today, StudyProgress progress, Countdown countdown)
     {
         // The simulation starts topics, so they're listed before it runs.
         var unstarted = progress.Unstarted.ToList();
@@ -32,7 +32,7 @@ internal sealed record Outlook(ImmutableArray<DayList> Days, ImmutableArray<Syll
         return new Outlook(days, [.. omitted]);
     }
 
-    public static IEnumerable<DayList> Simulate(DayList today, StudyProgress progress, Countdown countdown)
+    internal static IEnumerable<DayList> Simulate(DayList today, StudyProgress progress, Countdown countdown)
     {
         var learner = new ExpectedLearner(progress);
         learner.Do(today);

@@ -1,7 +1,7 @@
 namespace Interview.Practice.Coaching;
 
 /// <summary>How fast a learner is.</summary>
-internal sealed class Pace
+public sealed class Pace
 {
     /// <summary>The minimum number of timed answers for using the learner's own median.</summary>
     private const int MinSamples = 20;
@@ -28,7 +28,7 @@ internal sealed class Pace
         }
     }
 
-    public void Record(DayAnswer answer)
+    internal void Record(DayAnswer answer)
     {
         if (answer.Took is { } took)
         {
@@ -41,5 +41,5 @@ internal sealed class Pace
         }
     }
 
-    public Pace Copy() => new() { _minutes = new(_minutes) };
+    internal Pace Copy() => new() { _minutes = new(_minutes) };
 }

@@ -5,7 +5,7 @@ namespace Interview.Practice.Coaching;
 
 /// <summary>What a learner has chosen for their plan. The defaults are those of a learner without one.</summary>
 /// <param name="Level">The level of the questions to aim at.</param>
-internal sealed record PlanChoices(int Level)
+public sealed record PlanChoices(int Level)
 {
     /// <summary>The plan's first day and weekdays, or null without a plan.</summary>
     public StudyDates? Dates { get; init; }

@@ -7,7 +7,7 @@ namespace Interview.Practice.Coaching;
 /// <summary>Chooses a practice session's next question after its reviews: weak topics, then new ones.</summary>
 /// <param name="skills">The learner's record for each answered question.</param>
 /// <param name="asked">The IDs of the session's questions so far, oldest first.</param>
-internal sealed class PracticeChooser(
+public sealed class PracticeChooser(
     StudyProgress progress,
     IReadOnlyDictionary<string, SkillRecord> skills,
     IReadOnlyList<string> asked,
@@ -115,5 +115,5 @@ internal sealed class PracticeChooser(
 
 /// <summary>A question that practice may ask next.</summary>
 /// <param name="Level">How hard it is, from 1 to 5.</param>
-internal sealed record PracticeCandidate(
+public sealed record PracticeCandidate(
     string Id, string Topic, int Level, AnswerDisplay Display = AnswerDisplay.Text);

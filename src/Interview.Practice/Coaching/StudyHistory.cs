@@ -6,7 +6,7 @@ namespace Interview.Practice.Coaching;
 /// <param name="Answers">The answers after the checkpoint, oldest first.</param>
 /// <param name="Deeds">The actions other than answers, in any order.</param>
 /// <param name="Gaps">The knowledge gaps found in mock and real interviews.</param>
-internal sealed record StudyHistory(
+public sealed record StudyHistory(
     IReadOnlyList<DayAnswer> Answers, IReadOnlyList<StudyAction> Deeds, IReadOnlyList<StudyGap> Gaps)
 {
     /// <summary>The result of earlier answers, all from before today. Null if there are none.</summary>
@@ -19,7 +19,7 @@ internal sealed record StudyHistory(
 /// <summary>A first try at a question.</summary>
 /// <param name="Question">The question's id.</param>
 /// <param name="IsRight">Whether it was right.</param>
-internal readonly record struct DayAnswer(DateOnly Day, string Question, bool IsRight)
+public readonly record struct DayAnswer(DateOnly Day, string Question, bool IsRight)
 {
     /// <summary>When it was given, which identifies the stored attempt.</summary>
     public DateTimeOffset At { get; init; }
@@ -61,10 +61,10 @@ internal readonly record struct DayAnswer(DateOnly Day, string Question, bool Is
 
 /// <summary>Something that a learner did besides answering.</summary>
 /// <param name="Subject">The topic, lookup, scenario, design, or stage, or empty for the whole day.</param>
-internal sealed record StudyAction(DateOnly Day, StudyActionKind Kind, string Subject = "");
+public sealed record StudyAction(DateOnly Day, StudyActionKind Kind, string Subject = "");
 
 /// <summary>What a learner can do besides answering. The names are stored.</summary>
-internal enum StudyActionKind
+public enum StudyActionKind
 {
     /// <summary>Read the guide of a topic.</summary>
     Read,
@@ -115,10 +115,10 @@ internal enum StudyActionKind
 /// <summary>A gap that a mock or a real interview found. It stays on the daily list until it's closed.</summary>
 /// <param name="Day">The day on which the gap was found.</param>
 /// <param name="Subject">The topic, the stage, the question, or the round.</param>
-internal sealed record StudyGap(DateOnly Day, GapKind Kind, string Subject)
+public sealed record StudyGap(DateOnly Day, GapKind Kind, string Subject)
 {
     /// <summary>The time that it takes to close a gap.</summary>
-    public const int Minutes = 5;
+    internal const int Minutes = 5;
 
     private const int MaxStagesPerMock = 2;
 
@@ -139,7 +139,7 @@ internal sealed record StudyGap(DateOnly Day, GapKind Kind, string Subject)
 }
 
 /// <summary>The sorts of gaps, in the order in which they're closed.</summary>
-internal enum GapKind
+public enum GapKind
 {
     /// <summary>A question from a real interview: say it aloud.</summary>
     Asked,
@@ -157,7 +157,7 @@ internal enum GapKind
 /// <summary>Less time than usual, for one day.</summary>
 /// <param name="Minutes">The time that's left.</param>
 /// <param name="DoneBefore">The keys of the items already completed, which don't count against the time.</param>
-internal sealed record LessTime(int Minutes, ImmutableArray<string> DoneBefore)
+public sealed record LessTime(int Minutes, ImmutableArray<string> DoneBefore)
 {
     public static ImmutableArray<int> Offered { get; } = [20, 45];
 }

@@ -3,7 +3,7 @@ using Interview.Practice.Estimates;
 namespace Interview.Practice.Coaching;
 
 /// <summary>A learner's accumulated progress: questions seen, estimates by topic, and work done.</summary>
-internal sealed class StudyProgress(Syllabus syllabus, Goal goal)
+public sealed class StudyProgress(Syllabus syllabus, Goal goal)
 {
     /// <summary>A hint often leaves two options, so a correct answer after one counts like a coin flip.</summary>
     private const double GuessChanceAfterHint = 0.5;
@@ -76,7 +76,7 @@ internal sealed class StudyProgress(Syllabus syllabus, Goal goal)
         .Order(StringComparer.Ordinal);
 
     /// <summary>Computes a learner's progress from the selected days of their history.</summary>
-    public static StudyProgress Of(Syllabus syllabus, Goal goal, StudyHistory history, Predicate<DateOnly> days)
+    internal static StudyProgress Of(Syllabus syllabus, Goal goal, StudyHistory history, Predicate<DateOnly> days)
     {
         var progress = history.Checkpoint?.Copy(syllabus, goal) ?? new StudyProgress(syllabus, goal);
         progress.Apply(history, days);
@@ -84,7 +84,7 @@ internal sealed class StudyProgress(Syllabus syllabus, Goal goal)
     }
 
     /// <summary>Creates an independent copy.</summary>
-    public StudyProgress Copy() => Copy(syllabus, goal);
+    internal StudyProgress Copy() => Copy(syllabus, goal);
 
     /// <summary>A copy for a syllabus and a goal under which the answers so far have the same effect.</summary>
     public StudyProgress Copy(Syllabus newSyllabus, Goal newGoal) => new(newSyllabus, newGoal)
@@ -102,7 +102,7 @@ internal sealed class StudyProgress(Syllabus syllabus, Goal goal)
         LastExamOn = LastExamOn,
     };
 
-    public void Apply(StudyHistory history, Predicate<DateOnly> days)
+    internal void Apply(StudyHistory history, Predicate<DateOnly> days)
     {
         foreach (var answer in history.Answers.Where(answer => days(answer.Day)))
         {
@@ -136,7 +136,7 @@ internal sealed class StudyProgress(Syllabus syllabus, Goal goal)
     }
 
     /// <summary>Counts an answer for its topic, without changing the review schedule or the days studied.</summary>
-    public void ApplyToEstimates(DayAnswer answer)
+    internal void ApplyToEstimates(DayAnswer answer)
     {
         var familiarity = GetFamiliarity(answer);
         _seenOn[answer.Question] = answer.Day;
@@ -160,7 +160,7 @@ internal sealed class StudyProgress(Syllabus syllabus, Goal goal)
         _answers[topic] = TopicAnswers.After(_answers.GetValueOrDefault(topic), answer, familiarity);
     }
 
-    public void Apply(StudyAction action)
+    internal void Apply(StudyAction action)
     {
         var lastDoneOn = FindActionDate(action.Kind, action.Subject);
         if (lastDoneOn is null || lastDoneOn <= action.Day)
@@ -171,20 +171,20 @@ internal sealed class StudyProgress(Syllabus syllabus, Goal goal)
         RecordStudyDay(action.Day);
     }
 
-    public void Apply(StudyGap gap) => _gaps[(gap.Kind, gap.Subject)] = gap;
+    internal void Apply(StudyGap gap) => _gaps[(gap.Kind, gap.Subject)] = gap;
 
     /// <summary>Returns the last day on which an action was done, or null if it never was.</summary>
-    public DateOnly? FindActionDate(StudyActionKind kind, string subject = "") =>
+    internal DateOnly? FindActionDate(StudyActionKind kind, string subject = "") =>
         _lastActionDates.TryGetValue((kind, subject), out var day) ? day : null;
 
-    public bool HasDone(StudyActionKind kind, string subject) => _lastActionDates.ContainsKey((kind, subject));
+    internal bool HasDone(StudyActionKind kind, string subject) => _lastActionDates.ContainsKey((kind, subject));
 
     /// <summary>Whether a topic needs no first lesson, because it was answered or set aside.</summary>
-    public bool HasStarted(string topic) => _answers.ContainsKey(topic)
+    internal bool HasStarted(string topic) => _answers.ContainsKey(topic)
         || HasDone(StudyActionKind.Skipped, topic) || HasDone(StudyActionKind.Closed, topic);
 
     /// <summary>Whether the learner has turned down an answered topic's guide since their last answer on it.</summary>
-    public bool HasDeclinedReading(string topic)
+    internal bool HasDeclinedReading(string topic)
     {
         var answeredOn = _answers[topic].Last.Day;
         return FindActionDate(StudyActionKind.Closed, topic) >= answeredOn
@@ -192,7 +192,7 @@ internal sealed class StudyProgress(Syllabus syllabus, Goal goal)
     }
 
     /// <summary>Whether a missed topic needs its guide: if it's unread, and once after two misses in a row.</summary>
-    public bool NeedsGuide(string topic)
+    internal bool NeedsGuide(string topic)
     {
         if (_answers.GetValueOrDefault(topic) is not { Last.IsRight: false } answers)
         {
@@ -207,11 +207,11 @@ internal sealed class StudyProgress(Syllabus syllabus, Goal goal)
         return answers.MissedTwiceOn == answers.Last.Day && readOn <= answers.Last.Day;
     }
 
-    public bool HoldsMisconception(string name) => _mistakes.GetValueOrDefault(name) is { AvoidedOn: null };
+    internal bool HoldsMisconception(string name) => _mistakes.GetValueOrDefault(name) is { AvoidedOn: null };
 
-    public bool IsExcluded(string topic) => HasDone(StudyActionKind.Excluded, topic);
+    internal bool IsExcluded(string topic) => HasDone(StudyActionKind.Excluded, topic);
 
-    public bool IsClosed(StudyGap gap)
+    internal bool IsClosed(StudyGap gap)
     {
         StudyActionKind[] closingActions = gap.IsRead
             ? [StudyActionKind.Read, StudyActionKind.Closed, StudyActionKind.Skipped]
@@ -291,4 +291,4 @@ internal sealed class StudyProgress(Syllabus syllabus, Goal goal)
 /// <summary>A misconception that a learner's answer showed.</summary>
 /// <param name="MadeOn">The last day on which it did.</param>
 /// <param name="AvoidedOn">The later day on which they passed a new question that tests it, if any.</param>
-internal sealed record Mistake(string Name, string Topic, DateOnly MadeOn, DateOnly? AvoidedOn = null);
+public sealed record Mistake(string Name, string Topic, DateOnly MadeOn, DateOnly? AvoidedOn = null);

@@ -8,7 +8,7 @@ namespace Interview.Practice.Coaching;
 /// <param name="TopicOf">
 /// Maps a question ID to its topic, to itself if it's the learner's own, or to null if it can't be reviewed.
 /// </param>
-internal sealed record Syllabus(
+public sealed record Syllabus(
     ImmutableArray<SyllabusTopic> Topics, ImmutableArray<SyllabusDesign> Designs, Func<string, string?> TopicOf)
 {
     /// <summary>The coding exercises, the most asked first.</summary>
@@ -19,7 +19,7 @@ internal sealed record Syllabus(
 
     public string? FindTopicSlug(DayAnswer answer) => answer.DrillTopic ?? TopicOf(answer.Question);
 
-    public SyllabusTopic? FindTopic(string slug) => TopicsBySlug.GetValueOrDefault(slug);
+    internal SyllabusTopic? FindTopic(string slug) => TopicsBySlug.GetValueOrDefault(slug);
 
     /// <summary>Whether a topic is in the syllabus and belongs to the learner's round.</summary>
     public bool IsInRound(string slug) => FindTopic(slug) is { IsInRound: true };
@@ -31,10 +31,10 @@ internal sealed record Syllabus(
 /// <summary>A coding exercise in the syllabus.</summary>
 /// <param name="Level">How hard it is, from 1 to 5.</param>
 /// <param name="Minutes">How long it takes.</param>
-internal sealed record SyllabusExercise(string Name, string Topic, int Level, int Minutes);
+public sealed record SyllabusExercise(string Name, string Topic, int Level, int Minutes);
 
 /// <summary>How much a topic matters for the learner's round.</summary>
-internal enum TopicPriority
+public enum TopicPriority
 {
     /// <summary>Even the shortest plan starts with it.</summary>
     Basic,
@@ -49,7 +49,7 @@ internal enum TopicPriority
 /// <summary>A topic to learn.</summary>
 /// <param name="Questions">The topic's closed questions.</param>
 /// <param name="Run">The slug of a scenario that shows it, or null.</param>
-internal sealed record SyllabusTopic(
+public sealed record SyllabusTopic(
     string Slug, TopicPriority Priority, ImmutableArray<SyllabusQuestion> Questions, string? Run)
 {
     public bool IsInRound => Priority != TopicPriority.Other;
@@ -95,7 +95,7 @@ internal sealed record SyllabusTopic(
 /// <param name="Level">How hard it is, from 1 to 5.</param>
 /// <param name="Quizzes">How many quizzes ask it.</param>
 /// <param name="IsInPreset">Whether the learner's preset names it.</param>
-internal sealed record SyllabusQuestion(string Id, int Level, int Quizzes, bool IsInPreset = false)
+public sealed record SyllabusQuestion(string Id, int Level, int Quizzes, bool IsInPreset = false)
 {
     /// <summary>The misconceptions that its wrong answers stand for.</summary>
     public ImmutableArray<string> Misconceptions { get; init; } = [];
@@ -106,12 +106,12 @@ internal sealed record SyllabusQuestion(string Id, int Level, int Quizzes, bool 
     public AnswerDisplay Display { get; init; }
 
     /// <summary>A run doesn't make up for a question that's too hard.</summary>
-    public AnswerDisplay GetPreference(int level) => Level <= level ? Display : AnswerDisplay.Text;
+    internal AnswerDisplay GetPreference(int level) => Level <= level ? Display : AnswerDisplay.Text;
 }
 
 /// <summary>A system to design.</summary>
 /// <param name="Topics">The topics that it needs.</param>
-internal sealed record SyllabusDesign(string Slug, ImmutableArray<string> Topics)
+public sealed record SyllabusDesign(string Slug, ImmutableArray<string> Topics)
 {
     /// <summary>The question IDs of its stages.</summary>
     public ImmutableArray<string> Stages { get; init; } = [];

@@ -1,7 +1,7 @@
 namespace Interview.Practice.Coaching;
 
 /// <summary>Sorts topics by priority, and moves what a topic builds on ahead of it.</summary>
-internal static class TeachingOrder
+public static class TeachingOrder
 {
     /// <summary>Topics of equal priority keep their order. In a cycle, one prerequisite is ignored.</summary>
     public static List<SyllabusTopic> Sort(IReadOnlyList<SyllabusTopic> topics)

@@ -5,7 +5,7 @@ namespace Interview.Practice.Coaching;
 
 /// <summary>The answers that pages show beside a topic's standing.</summary>
 /// <param name="Last">The latest answer that the estimate took into account. It can be a repeat.</param>
-internal sealed record TopicAnswers(DayAnswer Last)
+public sealed record TopicAnswers(DayAnswer Last)
 {
     private const int MaxLatest = 5;
 
@@ -20,7 +20,7 @@ internal sealed record TopicAnswers(DayAnswer Last)
     /// <summary>The day on which the topic first had two misses in a row.</summary>
     public DateOnly? MissedTwiceOn { get; private init; }
 
-    public static TopicAnswers After(TopicAnswers? before, DayAnswer answer, Familiarity familiarity)
+    internal static TopicAnswers After(TopicAnswers? before, DayAnswer answer, Familiarity familiarity)
     {
         var after = before is null ? new TopicAnswers(answer) : before with { Last = answer };
         if (before is { Last.IsRight: false, MissedTwiceOn: null } && !answer.IsRight)

@@ -2,12 +2,12 @@ namespace Interview.Practice.Estimates;
 
 /// <summary>A learner's chance of answering a new question correctly, for each topic.</summary>
 /// <remarks>content/docs/study-reference.md has the rule, and src/docs/benchmarks.md its accuracy.</remarks>
-internal sealed class TopicEstimates
+public sealed class TopicEstimates
 {
     /// <summary>How often a blind guess is correct, averaged over the bank.</summary>
-    public const double UsualGuessChance = 0.2;
+    internal const double UsualGuessChance = 0.2;
 
-    public const double SolidFrom = 0.75;
+    internal const double SolidFrom = 0.75;
 
     private const double WeakBelow = 0.5;
     private const int MinCorrectForSolid = 2;
@@ -35,11 +35,11 @@ internal sealed class TopicEstimates
     /// <summary>The slugs of the topics that have an answer.</summary>
     public IEnumerable<string> Topics => _topics.Select(pair => pair.Key).Order(StringComparer.Ordinal);
 
-    public TopicEstimates Copy() => new() { _topics = new(_topics, StringComparer.Ordinal), _overall = _overall };
+    internal TopicEstimates Copy() => new() { _topics = new(_topics, StringComparer.Ordinal), _overall = _overall };
 
     /// <summary>Applies a first try.</summary>
     /// <param name="guessChance">The chance that a blind guess would have been correct.</param>
-    public void Record(DateOnly day, string slug, bool isRight, double guessChance, Familiarity familiarity)
+    internal void Record(DateOnly day, string slug, bool isRight, double guessChance, Familiarity familiarity)
     {
         if (familiarity == Familiarity.SeenToday)
         {
@@ -76,7 +76,7 @@ internal sealed class TopicEstimates
     public TopicStanding GetStanding(string slug) => _topics.GetValueOrDefault(slug)?.Standing ?? TopicStanding.New;
 
     /// <summary>Classifies the current chance, which also moves with the overall level. Reviews follow this.</summary>
-    public TopicStanding Classify(string slug)
+    internal TopicStanding Classify(string slug)
     {
         if (!_topics.TryGetValue(slug, out var topic))
         {
@@ -97,7 +97,8 @@ internal sealed class TopicEstimates
 
     /// <summary>Lists the topics that are due, the weakest and longest waiting first.</summary>
     /// <param name="isScheduled">Whether spaced repetition wants a topic on that day.</param>
-    public IEnumerable<string> ListDue(DateOnly day, IEnumerable<string> slugs, Predicate<string> isScheduled) => slugs
+    internal IEnumerable<string> ListDue(
+        DateOnly day, IEnumerable<string> slugs, Predicate<string> isScheduled) => slugs
         .Where(slug => _topics.ContainsKey(slug) && IsDue(day, slug, isScheduled))
         .OrderBy(slug => GetChance(slug) - (PriorityPerDay * CountDaysWaited(day, slug)));
 

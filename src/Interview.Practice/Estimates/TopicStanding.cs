@@ -1,7 +1,7 @@
 namespace Interview.Practice.Estimates;
 
 /// <summary>How likely a learner is to get a new question on a topic right.</summary>
-internal enum TopicStanding
+public enum TopicStanding
 {
     /// <summary>The topic has no answer yet.</summary>
     New,

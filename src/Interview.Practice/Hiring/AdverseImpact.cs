@@ -4,7 +4,7 @@ namespace Interview.Practice.Hiring;
 
 /// <summary>A group's selection rate, compared with the highest rate of any group.</summary>
 /// <remarks>The four-fifths rule of the Uniform Guidelines, 29 CFR 1607.4(D).</remarks>
-internal sealed record AdverseImpact
+public sealed record AdverseImpact
 {
     /// <summary>The minimum responses to show a group. Fewer would be unreliable and identify people.</summary>
     public const int MinAnswers = 10;

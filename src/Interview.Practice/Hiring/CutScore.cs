@@ -8,7 +8,7 @@ namespace Interview.Practice.Hiring;
 /// <param name="Points">The mean of the colleagues' passing scores.</param>
 /// <param name="Error">The standard error of that mean.</param>
 /// <param name="Lines">The passing score implied by each colleague's estimates.</param>
-internal sealed record CutScore(double Points, double Error, ImmutableArray<double> Lines)
+public sealed record CutScore(double Points, double Error, ImmutableArray<double> Lines)
 {
     /// <summary>The minimum number of colleagues needed to set a passing score.</summary>
     public const int MinJudges = 3;

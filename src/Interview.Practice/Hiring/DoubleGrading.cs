@@ -1,13 +1,13 @@
 namespace Interview.Practice.Hiring;
 
 /// <summary>Combines reviewers' grades of a written answer. A grade is a set of rubric points.</summary>
-internal static class DoubleGrading
+public static class DoubleGrading
 {
     /// <summary>The minimum agreement on rubric points for a single reviewer to suffice.</summary>
-    public const double MinAgreement = 0.8;
+    internal const double MinAgreement = 0.8;
 
     /// <summary>The minimum number of double-graded answers for measuring agreement.</summary>
-    public const int MinAnswers = 20;
+    internal const int MinAnswers = 20;
 
     /// <summary>Returns the fraction of rubric points awarded, averaged over the reviewers.</summary>
     public static double Mean(IEnumerable<IReadOnlyCollection<int>> marks, int points) =>

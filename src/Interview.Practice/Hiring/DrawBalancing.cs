@@ -1,7 +1,7 @@
 namespace Interview.Practice.Hiring;
 
 /// <summary>Evens out the difficulty of random draws before a candidate gets one.</summary>
-internal static class DrawBalancing
+public static class DrawBalancing
 {
     /// <summary>How many random draws are made for one candidate.</summary>
     public const int Draws = 5;

@@ -8,10 +8,10 @@ namespace Interview.Practice.Hiring;
 /// Laird, "Meta-analysis in clinical trials" (1986). That's judged for the whole test, because
 /// <see cref="DrawBalancing"/> lets an easy question in one draw make up for a hard one in another.
 /// </remarks>
-internal sealed class DrawLuck
+public sealed class DrawLuck
 {
     /// <summary>With fewer candidates, adjusting doesn't bring simulated scores closer to the truth.</summary>
-    public const int MinCandidates = 20;
+    internal const int MinCandidates = 20;
 
     /// <summary>The part of the variation that's put down to chance, in standard deviations above its mean.</summary>
     private const double ChanceMargin = 2;
@@ -93,4 +93,4 @@ internal sealed class DrawLuck
 /// <param name="Points">What the question is worth.</param>
 /// <param name="Score">The share of those points that the answer earned, from 0 to 1.</param>
 [StructLayout(LayoutKind.Auto)]
-internal readonly record struct DrawnAnswer(int Draw, string Question, double Points, double Score);
+public readonly record struct DrawnAnswer(int Draw, string Question, double Points, double Score);

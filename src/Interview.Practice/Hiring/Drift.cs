@@ -8,7 +8,7 @@ namespace Interview.Practice.Hiring;
 /// <param name="Z">How many standard errors the later answers are ahead of the earlier ones.</param>
 /// <param name="Earlier">The answers before.</param>
 /// <param name="Later">The answers from then on that were compared with them.</param>
-internal sealed record Drift(int From, double Z, Drift.Period Earlier, Drift.Period Later)
+public sealed record Drift(int From, double Z, Drift.Period Earlier, Drift.Period Later)
 {
     /// <summary>The minimum number of answers for drift detection.</summary>
     public const int MinAnswers = 40;
@@ -75,7 +75,7 @@ internal sealed record Drift(int From, double Z, Drift.Period Earlier, Drift.Per
     /// <param name="Rest">That person's share on the rest of the test.</param>
     /// <param name="Seconds">How long it took.</param>
     [StructLayout(LayoutKind.Auto)]
-    internal readonly record struct Answer(double Share, double Rest, double Seconds)
+    public readonly record struct Answer(double Share, double Rest, double Seconds)
     {
         public double Lead => Share - Rest;
     }
@@ -84,9 +84,9 @@ internal sealed record Drift(int From, double Z, Drift.Period Earlier, Drift.Per
     /// <param name="Answers">The number of answers.</param>
     /// <param name="Correct">How many are correct.</param>
     /// <param name="MedianSeconds">The median time of the correct ones.</param>
-    internal sealed record Period(int Answers, int Correct, double MedianSeconds)
+    public sealed record Period(int Answers, int Correct, double MedianSeconds)
     {
-        public static Period Of(Answer[] answers)
+        internal static Period Of(Answer[] answers)
         {
             double[] seconds = [.. answers.Where(answer => answer.Share >= 1).Select(answer => answer.Seconds)];
             return new Period(answers.Length, seconds.Length, new Sample(seconds).Median ?? 0);

@@ -1,7 +1,7 @@
 namespace Interview.Practice.Hiring;
 
 /// <summary>How many people of a group advanced, and how many didn't.</summary>
-internal sealed record GroupCount
+public sealed record GroupCount
 {
     /// <summary>Counts a group.</summary>
     /// <exception cref="ArgumentOutOfRangeException">A number is negative.</exception>

@@ -1,7 +1,7 @@
 namespace Interview.Practice.Hiring;
 
 /// <summary>Notices attempts that were too quick for reading the questions.</summary>
-internal static class Haste
+public static class Haste
 {
     private const int MinAnswers = 5;
     private const double MaxShare = 0.15;

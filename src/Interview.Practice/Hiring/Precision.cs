@@ -5,10 +5,10 @@ namespace Interview.Practice.Hiring;
 /// <summary>The measurement error for comparing totals with the passing score and with each other.</summary>
 /// <param name="StandardError">The standard error of a total, in points.</param>
 /// <param name="Line">The passing score, or null if there is none.</param>
-internal sealed record Precision(double StandardError, CutScore? Line)
+public sealed record Precision(double StandardError, CutScore? Line)
 {
     /// <summary>The minimum number of candidates for computing the standard error from their scores.</summary>
-    public const int MinCountForError = 6;
+    internal const int MinCountForError = 6;
 
     /// <summary>The minimum number of candidates for reporting reliability.</summary>
     public const int MinCountForReliability = 10;
@@ -41,7 +41,7 @@ internal sealed record Precision(double StandardError, CutScore? Line)
     }
 
     /// <summary>Returns 1 for a pass, -1 for a fail, 0 if too close to call, or null with no passing score.</summary>
-    public int? SideOf(double total)
+    internal int? SideOf(double total)
     {
         if (Line is null)
         {

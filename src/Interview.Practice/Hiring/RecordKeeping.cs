@@ -1,7 +1,7 @@
 namespace Interview.Practice.Hiring;
 
 /// <summary>How long records of hiring are kept.</summary>
-internal static class RecordKeeping
+public static class RecordKeeping
 {
     /// <summary>Whether a record may be deleted before it's a year old (29 CFR 1602.14).</summary>
     /// <param name="lastStart">The deadline for candidates to start.</param>

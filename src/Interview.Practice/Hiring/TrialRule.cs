@@ -1,7 +1,7 @@
 namespace Interview.Practice.Hiring;
 
 /// <summary>Checks an assessment's passing score against colleagues' trial results.</summary>
-internal static class TrialRule
+public static class TrialRule
 {
     /// <summary>The minimum number of colleagues for showing results without identifying anyone.</summary>
     public const int MinColleagues = 5;

@@ -1,7 +1,7 @@
 namespace Interview.Practice.Learning;
 
 /// <summary>What an answer is to, as far as that decides where it counts.</summary>
-internal enum AnswerKind
+public enum AnswerKind
 {
     /// <summary>A question that the app grades.</summary>
     Question,

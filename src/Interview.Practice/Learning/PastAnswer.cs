@@ -27,27 +27,27 @@ public sealed record PastAnswer(
     public DateTimeOffset? DayBegan { get; init; }
 
     /// <summary>The slug of the quiz or exam that asked it, or null.</summary>
-    internal string? Quiz { get; init; }
+    public string? Quiz { get; init; }
 
     /// <summary>The ID of that quiz's or exam's session, or null.</summary>
-    internal Guid? Session { get; init; }
+    public Guid? Session { get; init; }
 
     /// <summary>When an exam's answer was last changed, or null if it wasn't.</summary>
-    internal DateTimeOffset? ChangedAt { get; init; }
+    public DateTimeOffset? ChangedAt { get; init; }
 
-    internal AnswerKind Kind { get; init; }
+    public AnswerKind Kind { get; init; }
 
     /// <summary>The seed that drew the question's values.</summary>
-    internal ulong Seed { get; init; }
+    public ulong Seed { get; init; }
 
     /// <summary>Whether a hint was opened before the first attempt.</summary>
-    internal bool IsHinted { get; init; }
+    public bool IsHinted { get; init; }
 
     /// <summary>A short response that wasn't fully correct, and the hash of the text that it answered.</summary>
-    internal (string Response, string ContentHash)? Miss { get; init; }
+    public (string Response, string ContentHash)? Miss { get; init; }
 
     /// <summary>The lowest score that the question's kind counts as correct.</summary>
-    internal double MinCorrectScore { get; init; } = SkillRecord.DefaultMinCorrectScore;
+    public double MinCorrectScore { get; init; } = SkillRecord.DefaultMinCorrectScore;
 
     /// <summary>Whether the first attempt was correct. Unless its question's kind is known, that takes 80%.</summary>
     public bool WasKnown => FirstScore >= MinCorrectScore;

@@ -10,7 +10,7 @@ namespace Interview.Practice.Learning;
 public sealed record SkillRecord(int Answers, DateTimeOffset LastAt, double LastScore, MemoryState? Memory)
 {
     /// <summary>The minimum score that counts as correct, where the question's kind isn't known.</summary>
-    internal const double DefaultMinCorrectScore = 0.8;
+    public const double DefaultMinCorrectScore = 0.8;
 
     private static readonly TimeSpan HalfDay = TimeSpan.FromHours(12);
 
@@ -21,7 +21,7 @@ public sealed record SkillRecord(int Answers, DateTimeOffset LastAt, double Last
     public double BestScore => EarlierBestScore ?? LastScore;
 
     /// <summary>Whether the learner graded the last answer, which makes it neither correct nor missed.</summary>
-    internal bool IsSelfChecked { get; private init; }
+    public bool IsSelfChecked { get; private init; }
 
     /// <summary>The score of an earlier answer, if it's higher than the last one's.</summary>
     private double? EarlierBestScore { get; init; }
@@ -32,7 +32,7 @@ public sealed record SkillRecord(int Answers, DateTimeOffset LastAt, double Last
     private double MinCorrectScore { get; init; } = DefaultMinCorrectScore;
 
     /// <summary>The record after one more answer.</summary>
-    internal static SkillRecord After(SkillRecord? before, PastAnswer answer, SpacedRepetition schedule)
+    public static SkillRecord After(SkillRecord? before, PastAnswer answer, SpacedRepetition schedule)
     {
         var answerCount = (before?.Answers ?? 0) + 1;
         var memory = before?.Memory;

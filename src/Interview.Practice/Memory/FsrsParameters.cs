@@ -44,7 +44,7 @@ public sealed class FsrsParameters
     /// <summary>Creates parameters from custom weights, such as those that Anki shows.</summary>
     /// <param name="weights">21 of FSRS-6, or 19 of FSRS-5; w0 first.</param>
     /// <exception cref="ArgumentException">There is a <see cref="Fault"/>.</exception>
-    public static FsrsParameters Of(ReadOnlySpan<double> weights)
+    internal static FsrsParameters Of(ReadOnlySpan<double> weights)
     {
         if (Fault(weights) is { } fault)
         {
@@ -61,7 +61,7 @@ public sealed class FsrsParameters
 
     /// <summary>Validates weights, and returns an error message or null if they're valid.</summary>
     /// <param name="weights">The parameters, w0 first.</param>
-    public static string? Fault(ReadOnlySpan<double> weights)
+    internal static string? Fault(ReadOnlySpan<double> weights)
     {
         if (weights.Length != Bounds.Length && weights.Length != Fsrs5Count)
         {

@@ -35,7 +35,7 @@ public sealed class SpacedRepetition
     /// <param name="certainty">How sure the learner was, or null.</param>
     /// <param name="tries">The one-based attempt number. Every attempt, even a wrong one, is a separate review.</param>
     /// <exception cref="ArgumentOutOfRangeException">The score or the try is outside its range.</exception>
-    public static Recall RecallOf(double score, Certainty? certainty, int tries)
+    internal static Recall RecallOf(double score, Certainty? certainty, int tries)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(score, 0);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(score, 1);

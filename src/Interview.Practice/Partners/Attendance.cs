@@ -5,7 +5,7 @@ namespace Interview.Practice.Partners;
 /// <param name="Count">The number of matches considered.</param>
 /// <param name="Misses">The no-shows that still count. Attending five matches in a row clears them.</param>
 /// <param name="OnlyNowUntil">The time until which the user can't book ahead, or null if unrestricted.</param>
-internal sealed record Attendance(int Kept, int Count, int Misses, DateTimeOffset? OnlyNowUntil)
+public sealed record Attendance(int Kept, int Count, int Misses, DateTimeOffset? OnlyNowUntil)
 {
     private const int Window = 10;
     private const int StreakToClear = 5;

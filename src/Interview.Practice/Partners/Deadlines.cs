@@ -1,7 +1,7 @@
 namespace Interview.Practice.Partners;
 
 /// <summary>The deadlines and timeouts of a partner match.</summary>
-internal static class Deadlines
+public static class Deadlines
 {
     private const int MorningHour = 8;
     private const int EveningHour = 20;

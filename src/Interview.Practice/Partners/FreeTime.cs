@@ -4,11 +4,11 @@ namespace Interview.Practice.Partners;
 
 /// <summary>When someone can meet.</summary>
 /// <param name="Periods">The periods, sorted and neither overlapping nor adjacent.</param>
-internal sealed record FreeTime(ImmutableArray<Period> Periods)
+public sealed record FreeTime(ImmutableArray<Period> Periods)
 {
     private static readonly TimeSpan HalfHour = TimeSpan.FromMinutes(30);
 
-    public static FreeTime None { get; } = new([]);
+    internal static FreeTime None { get; } = new([]);
 
     /// <summary>
     /// Creates free time from local hours. Hours skipped by DST are dropped, and repeated hours count twice.

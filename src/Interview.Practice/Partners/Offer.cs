@@ -3,7 +3,7 @@ namespace Interview.Practice.Partners;
 /// <summary>A proposed match between two users.</summary>
 /// <param name="Seeker">The user looking for a partner.</param>
 /// <param name="Partner">The proposed partner.</param>
-internal sealed record Offer(Seeker Seeker, Seeker Partner, TimeSlot Slot)
+public sealed record Offer(Seeker Seeker, Seeker Partner, TimeSlot Slot)
 {
     /// <summary>The last time at which both could start.</summary>
     public DateTimeOffset LastStart { get; init; } = Slot.Start;
@@ -15,7 +15,7 @@ internal sealed record Offer(Seeker Seeker, Seeker Partner, TimeSlot Slot)
     public (int, int, DateTimeOffset, DateTimeOffset) Rank => (Gap, -Slot.Minutes, Slot.Start, Partner.Since);
 
     /// <summary>Determines whether to match automatically now. Mixed levels first wait for a closer match.</summary>
-    public bool IsDue(DateTimeOffset now)
+    internal bool IsDue(DateTimeOffset now)
     {
         if (Gap == 0)
         {

@@ -1,7 +1,7 @@
 namespace Interview.Practice.Partners;
 
 /// <summary>Pairs waiting users so that few remain unmatched.</summary>
-internal static class Pairing
+public static class Pairing
 {
     /// <summary>
     /// Repeatedly gives the user with the fewest options their best offer, until no compatible pair remains. Ties go to

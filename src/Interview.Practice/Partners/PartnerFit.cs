@@ -4,7 +4,7 @@ namespace Interview.Practice.Partners;
 
 /// <summary>Determines which users can be partners, and when. Topic preferences never block a match.</summary>
 /// <remarks>content/docs/mocks-reference.md has the rules of this folder in words.</remarks>
-internal static class PartnerFit
+public static class PartnerFit
 {
     private const int NoticeHoursWithEmails = 4;
     private const int NoticeHoursWithoutEmails = 12;

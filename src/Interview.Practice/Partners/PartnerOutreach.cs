@@ -1,7 +1,7 @@
 namespace Interview.Practice.Partners;
 
 /// <summary>Invites three compatible partners, outside their stated hours, for an unmatched user.</summary>
-internal static class PartnerOutreach
+public static class PartnerOutreach
 {
     private const int MaxInvitations = 3;
     private const int FirstHour = 8;

@@ -1,7 +1,7 @@
 namespace Interview.Practice.Partners;
 
 /// <summary>The matching rules for users queued for an immediate partner.</summary>
-internal static class QueueMatching
+public static class QueueMatching
 {
     /// <summary>The maximum wait before the app acts as the interviewer.</summary>
     public static TimeSpan MaxWait { get; } = TimeSpan.FromMinutes(3);

@@ -7,7 +7,7 @@ namespace Interview.Practice.Partners;
 /// <param name="Level">0 for mid-level, 1 for senior, 2 for staff.</param>
 /// <param name="Free">The user's availability, excluding <see cref="Taken"/>.</param>
 /// <param name="Since">The time at which the user started waiting.</param>
-internal sealed record Seeker(Guid Id, int Level, FreeTime Free, DateTimeOffset Since)
+public sealed record Seeker(Guid Id, int Level, FreeTime Free, DateTimeOffset Since)
 {
     /// <summary>A bit for each language that they speak.</summary>
     public int Languages { get; init; } = 1;

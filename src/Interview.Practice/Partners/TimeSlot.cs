@@ -7,13 +7,13 @@ namespace Interview.Practice.Partners;
 /// <param name="Rounds">Two if they interview each other, or else one.</param>
 /// <param name="Minutes">How long each round is.</param>
 [StructLayout(LayoutKind.Auto)]
-internal readonly record struct TimeSlot(DateTimeOffset Start, int Rounds, int Minutes)
+public readonly record struct TimeSlot(DateTimeOffset Start, int Rounds, int Minutes)
 {
-    public const int Long = 45;
+    internal const int Long = 45;
     public const int Short = 25;
 
     /// <summary>The minutes after each round, for the feedback.</summary>
-    public const int Break = 5;
+    internal const int Break = 5;
 
     private const int StepMinutes = 5;
     private const int MinMinutes = 10;
@@ -26,7 +26,7 @@ internal readonly record struct TimeSlot(DateTimeOffset Start, int Rounds, int M
     public Period Period => new(Start, End);
 
     /// <summary>Returns the longest slot that fits in a period, or null if it's under an hour.</summary>
-    public static TimeSlot? Within(Period free, int rounds) => free.Length.TotalHours switch
+    internal static TimeSlot? Within(Period free, int rounds) => free.Length.TotalHours switch
     {
         < 1 => null,
         < 2 when rounds == 2 => new TimeSlot(free.Start, rounds, Short),

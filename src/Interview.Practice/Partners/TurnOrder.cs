@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Practice.Partners;
 
 /// <summary>Who interviews first, and on what.</summary>
-internal static class TurnOrder
+public static class TurnOrder
 {
     /// <summary>Determines whether the first user takes the first turn as interviewer.</summary>
     public static bool AsksFirst(Experience own, Experience other)
@@ -45,7 +45,7 @@ internal static class TurnOrder
 
 /// <summary>A user's interview experience and preferences, for assigning turns and designs.</summary>
 /// <param name="Interviews">How often they've interviewed a partner.</param>
-internal sealed record Experience(int Level, int Interviews)
+public sealed record Experience(int Level, int Interviews)
 {
     /// <summary>Whether they left their last match before their turn to interview.</summary>
     public bool OwesInterview { get; init; }

@@ -7,7 +7,7 @@ namespace Interview.Practice.Scoring;
 /// <param name="Points">The points earned on graded answers.</param>
 /// <param name="MaxPoints">The points that those answers could have earned.</param>
 [StructLayout(LayoutKind.Auto)]
-internal readonly record struct CandidateScore(double Points, double MaxPoints)
+public readonly record struct CandidateScore(double Points, double MaxPoints)
 {
     /// <summary>Shares that are equal to this many decimal places tie in a ranking.</summary>
     private const int RankingDigits = 9;

@@ -5,7 +5,7 @@ namespace Interview.Practice.Scoring;
 /// Hints are free in this score. The stored points, which downloads show, also give credit for later tries, and lose a
 /// third for the second hint. The question's kind decides which scores are correct.
 /// </remarks>
-internal static class FirstTry
+public static class FirstTry
 {
     private const int FreeHints = 1;
 

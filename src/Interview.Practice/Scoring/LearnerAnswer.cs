@@ -6,7 +6,7 @@ namespace Interview.Practice.Scoring;
 /// <param name="Question">The question's ID.</param>
 /// <param name="Day">The learner's date, in the time zone that they were in at the time.</param>
 /// <param name="IsCorrect">Whether the try that counts was correct. For code, whether it passed.</param>
-internal sealed record LearnerAnswer(string Question, AnswerKind Kind, DateTimeOffset At, DateOnly Day, bool IsCorrect)
+public sealed record LearnerAnswer(string Question, AnswerKind Kind, DateTimeOffset At, DateOnly Day, bool IsCorrect)
 {
     /// <summary>The ID of the quiz's or exam's sitting, or null for any other answer.</summary>
     public Guid? Sitting { get; init; }
@@ -37,4 +37,4 @@ internal sealed record LearnerAnswer(string Question, AnswerKind Kind, DateTimeO
 /// <summary>A prediction or a fix in a ten-minute interview.</summary>
 /// <param name="Topic">The slug of the interview's topic.</param>
 /// <param name="Number">How many interviews on the topic came before it.</param>
-internal sealed record InterviewDrill(string Topic, int Number, string Title);
+public sealed record InterviewDrill(string Topic, int Number, string Title);

@@ -3,16 +3,16 @@ using System.Collections.Immutable;
 namespace Interview.Practice.Scoring;
 
 /// <summary>A learner's first and latest tries outside quizzes, exams, and mocks, and whether they rose.</summary>
-internal sealed record PracticeTrend
+public sealed record PracticeTrend
 {
     /// <summary>The number of first tries at each end of the comparison.</summary>
-    public const int Window = 40;
+    internal const int Window = 40;
 
     /// <summary>
     /// How many more of the latest must be correct. Ten would do for one comparison, but a learner can look after every
     /// answer, and then luck alone would show a rise to one in eight within 200 answers.
     /// </summary>
-    public const int MinGain = 12;
+    internal const int MinGain = 12;
 
     /// <summary>The latest first tries, at new and at repeated questions.</summary>
     public Score Latest => ToScore(LatestTries);
@@ -52,7 +52,8 @@ internal sealed record PracticeTrend
     }
 
     private static IEnumerable<LearnerAnswer> Merge(
-        IEnumerable<LearnerAnswer> kept, IEnumerable<LearnerAnswer> added) => kept.Concat(added).OrderBy(answer => answer.At);
+        IEnumerable<LearnerAnswer> kept, IEnumerable<LearnerAnswer> added) =>
+        kept.Concat(added).OrderBy(answer => answer.At);
 
     private static Score ToScore(IEnumerable<LearnerAnswer> tries) =>
         Score.Of(tries.Select(answer => answer.IsCorrect));

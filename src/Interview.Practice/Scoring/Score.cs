@@ -4,7 +4,7 @@ namespace Interview.Practice.Scoring;
 
 /// <summary>A number of correct first tries, out of a total.</summary>
 [StructLayout(LayoutKind.Auto)]
-internal readonly record struct Score(int Correct, int Total)
+public readonly record struct Score(int Correct, int Total)
 {
     /// <summary>Luck opens a gap of this many standard deviations in under 1% of comparisons.</summary>
     private const double MinDeviations = 2.4;

@@ -2,7 +2,7 @@ namespace Interview.Practice.Scoring;
 
 /// <summary>A day's rows, and the bars that they make in the chart.</summary>
 /// <param name="Rows">The rows in the order of their kinds, and within a kind, the latest first.</param>
-internal sealed record ScoreDay(DateOnly Date, IReadOnlyList<ScoreRow> Rows)
+public sealed record ScoreDay(DateOnly Date, IReadOnlyList<ScoreRow> Rows)
 {
     /// <summary>The day's questions and drills together.</summary>
     public Score Practice => Score.Sum(Rows.Where(row => row.IsPractice).Select(row => row.Score));
@@ -42,4 +42,4 @@ internal sealed record ScoreDay(DateOnly Date, IReadOnlyList<ScoreRow> Rows)
 
 /// <summary>One bar of the chart.</summary>
 /// <param name="Test">Its quiz, exam, or mock, or null for the rest of a day.</param>
-internal sealed record ScoreBar(Score Score, DateTimeOffset At, ScoreRow? Test);
+public sealed record ScoreBar(Score Score, DateTimeOffset At, ScoreRow? Test);

@@ -1,7 +1,7 @@
 namespace Interview.Practice.Scoring;
 
 /// <summary>The kinds of row in a list of scores, in the order in which a day shows them.</summary>
-internal enum ScoreKind
+public enum ScoreKind
 {
     Exam,
     Quiz,

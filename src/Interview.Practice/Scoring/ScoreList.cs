@@ -5,7 +5,7 @@ namespace Interview.Practice.Scoring;
 
 /// <summary>A learner's scores, in which every first try is in exactly one row. It's immutable.</summary>
 /// <remarks>content/docs/study-reference.md has the rules in words.</remarks>
-internal sealed class ScoreList
+public sealed class ScoreList
 {
     private Dictionary<(ScoreKind Kind, string Id), ScoreRow> _rows = [];
     private Dictionary<string, DateOnly> _lastAnsweredOn = new(StringComparer.Ordinal);

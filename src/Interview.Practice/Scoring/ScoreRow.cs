@@ -6,7 +6,7 @@ namespace Interview.Practice.Scoring;
 /// <param name="Id">Identifies it among the rows of its kind: a session, a round, a date, or what was solved.</param>
 /// <param name="Day">The day of its latest first try, or on which it was solved.</param>
 /// <param name="At">The time of that.</param>
-internal sealed record ScoreRow(ScoreKind Kind, string Id, DateOnly Day, DateTimeOffset At)
+public sealed record ScoreRow(ScoreKind Kind, string Id, DateOnly Day, DateTimeOffset At)
 {
     /// <summary>The title of its quiz, exam, or mock.</summary>
     public string Title { get; init; } = "";
@@ -63,7 +63,7 @@ internal sealed record ScoreRow(ScoreKind Kind, string Id, DateOnly Day, DateTim
     public bool IsComparableWith(ScoreRow other) =>
         Sitting?.Quiz == other.Sitting?.Quiz && (Kind != ScoreKind.Exam || Title == other.Title);
 
-    public ScoreRow WithTry(LearnerAnswer answer, bool isSeen) => this with
+    internal ScoreRow WithTry(LearnerAnswer answer, bool isSeen) => this with
     {
         Day = answer.Day,
         At = answer.At,
@@ -74,11 +74,11 @@ internal sealed record ScoreRow(ScoreKind Kind, string Id, DateOnly Day, DateTim
         Tries = Tries.Add(answer),
     };
 
-    public ScoreRow WithoutTries() =>
+    internal ScoreRow WithoutTries() =>
         this with { Tries = [], Sitting = Sitting is null ? null : Sitting with { Questions = [] } };
 
     /// <summary>Updates what depends on the state of the row's sitting.</summary>
-    public ScoreRow WithSitting(Sitting sitting)
+    internal ScoreRow WithSitting(Sitting sitting)
     {
         var hasEnded = sitting.EndedAt is not null;
         var unanswered = hasEnded ? sitting.Questions.Length - Answered.Total : 0;

@@ -6,7 +6,7 @@ namespace Interview.Practice.Scoring;
 /// <param name="Id">The session's ID.</param>
 /// <param name="Quiz">The quiz's slug.</param>
 /// <param name="Questions">The IDs of all of its questions, answered or not.</param>
-internal sealed record Sitting(Guid Id, string Quiz, string Title, ImmutableArray<string> Questions)
+public sealed record Sitting(Guid Id, string Quiz, string Title, ImmutableArray<string> Questions)
 {
     /// <summary>Whether it was taken against the clock, with feedback only at the end.</summary>
     public bool IsTimed { get; init; }

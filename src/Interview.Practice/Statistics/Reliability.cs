@@ -4,7 +4,7 @@ namespace Interview.Practice.Statistics;
 /// <param name="Count">The number of test takers.</param>
 /// <param name="Alpha">Cronbach's alpha: 1 if the questions vary together, and 0 if they're independent.</param>
 /// <param name="StandardDeviation">The standard deviation of the totals, in points.</param>
-internal sealed record Reliability(int Count, double? Alpha, double? StandardDeviation)
+public sealed record Reliability(int Count, double? Alpha, double? StandardDeviation)
 {
     /// <inheritdoc cref="TestStatistics.InternalConsistency"/>
     public double? InternalConsistency => 100 * Alpha;

@@ -1,7 +1,7 @@
 namespace Interview.Practice.Statistics;
 
 /// <summary>Population estimates from a sample of scores. Each is null if the sample is too small.</summary>
-internal sealed class Sample
+public sealed class Sample
 {
     /// <summary>The threshold below which a covariance is floating-point noise.</summary>
     private const double RoundingTolerance = 1e-12;
@@ -79,16 +79,16 @@ internal sealed class Sample
     private double[] SortedDeviations => field ??= Sort(_deviations);
 
     /// <summary>A fraction; null if it would divide by 0.</summary>
-    public static double? Ratio(double? part, double? whole) => whole == 0 ? null : part / whole;
+    internal static double? Ratio(double? part, double? whole) => whole == 0 ? null : part / whole;
 
     /// <summary>Returns the square root, or null for a negative value.</summary>
-    public static double? Root(double? square) => square >= 0 ? Math.Sqrt(square.Value) : null;
+    internal static double? Root(double? square) => square >= 0 ? Math.Sqrt(square.Value) : null;
 
     /// <summary>Returns the sample covariance, or null for fewer than two scores.</summary>
-    public double? Covariance(Sample right) => Covariance(_deviations, right._deviations);
+    internal double? Covariance(Sample right) => Covariance(_deviations, right._deviations);
 
     /// <summary>Returns the maximum possible covariance, with both samples sorted.</summary>
-    public double? GreatestCovariance(Sample right) => Covariance(SortedDeviations, right.SortedDeviations);
+    internal double? GreatestCovariance(Sample right) => Covariance(SortedDeviations, right.SortedDeviations);
 
     private static double[] Sort(double[] values)
     {

@@ -74,7 +74,7 @@ public sealed record TestStatistics
     }
 
     /// <summary>Analyzes each question when it's enumerated. A column has everyone's scores on one question.</summary>
-    internal static IEnumerable<ItemStatistics> AnalyzeItems(
+    public static IEnumerable<ItemStatistics> AnalyzeItems(
         IReadOnlyList<double> highest, double[][] columns, double[] totals)
     {
         var total = new Sample(totals);

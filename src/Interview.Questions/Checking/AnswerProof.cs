@@ -36,7 +36,7 @@ public static class AnswerProof
     public static ImmutableArray<Fault> Lint(Question question) => Fault.InOrder(FindFaults(question));
 
     /// <summary>Runs every claim of one question.</summary>
-    internal static IEnumerable<ProvedClaim> ProveClaims(Question question) =>
+    public static IEnumerable<ProvedClaim> ProveClaims(Question question) =>
         question.Family is { } family ? ProveFamily(family) : ProveQuestion(question);
 
     // A claim that cannot be run is already among the faults of the bank.

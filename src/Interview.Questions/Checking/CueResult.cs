@@ -6,7 +6,7 @@ namespace Interview.Questions.Checking;
 /// <param name="Keys">The number of those questions in which a cued option is correct.</param>
 /// <param name="ExpectedKeys">The same number for keys that are chosen at random.</param>
 /// <param name="StandardDeviation">How much that number varies by chance.</param>
-internal sealed record CueResult(string Cue, int Questions, int Keys, double ExpectedKeys, double StandardDeviation)
+public sealed record CueResult(string Cue, int Questions, int Keys, double ExpectedKeys, double StandardDeviation)
 {
     /// <summary>A difference of more than this many standard deviations isn't put down to chance.</summary>
     private const double SignificantDeviations = 2.5;

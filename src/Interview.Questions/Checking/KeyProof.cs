@@ -10,7 +10,7 @@ using Interview.Questions.Runs;
 namespace Interview.Questions.Checking;
 
 /// <summary>Compares a question's answer key with the results of its run.</summary>
-internal sealed class KeyProof
+public sealed class KeyProof
 {
     private static readonly ConditionalWeakTable<QuestionRun, Findings> Cache = [];
 
@@ -24,7 +24,7 @@ internal sealed class KeyProof
     }
 
     /// <summary>Whether a model, the history checker, or the engine decides the whole key, and agrees.</summary>
-    public static bool IsProved(Question question) => AgreesWithRun(question) && !question.Run!.HasScript;
+    internal static bool IsProved(Question question) => AgreesWithRun(question) && !question.Run!.HasScript;
 
     /// <summary>Whether the whole key is tied to the run, and agrees with it. The run may be only a script.</summary>
     public static bool AgreesWithRun(Question question) =>

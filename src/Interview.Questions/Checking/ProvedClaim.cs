@@ -15,10 +15,10 @@ public sealed record ProvedClaim(
     internal string? Advice { get; init; }
 
     /// <summary>The error message if a claim about the key fails, or null for other claims.</summary>
-    internal string? Problem { get; init; }
+    public string? Problem { get; init; }
 
     /// <summary>The run that contradicts the key, one step to a line. Null if there's none to show.</summary>
-    internal string? Transcript { get; init; }
+    public string? Transcript { get; init; }
 
     /// <summary>Whether the claim is a drill's requirement rather than a <c>check:</c>.</summary>
     public bool IsDrill => Advice is not null;

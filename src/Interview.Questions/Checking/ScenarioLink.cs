@@ -4,7 +4,7 @@ using Interview.Simulation.Scenarios;
 namespace Interview.Questions.Checking;
 
 /// <summary>A scenario with values, as the bank writes it: <c>quorum?n=3&amp;w=2</c>.</summary>
-internal static class ScenarioLink
+public static class ScenarioLink
 {
     /// <summary>The URL prefix of scenario pages.</summary>
     public const string Folder = "/scenarios/";
@@ -21,7 +21,7 @@ internal static class ScenarioLink
     }
 
     /// <summary>Gets the URL of a link's run. It spells out the defaults, because a bare URL opens a preset.</summary>
-    public static string GetUrl(string link)
+    internal static string GetUrl(string link)
     {
         if (ScenarioCatalog.Find(link) is { } scenario)
         {

@@ -51,7 +51,7 @@ public static class TestWiseGuessing
     /// How often each cue marks the key, among the single-choice questions where it sets some options apart. Averaged
     /// over a whole bank, a rare cue looks harmless even if it always rules an option out.
     /// </summary>
-    internal static ImmutableArray<CueResult> MeasureCues(QuestionBank bank)
+    public static ImmutableArray<CueResult> MeasureCues(QuestionBank bank)
     {
         var questions = bank.Questions.Concat(bank.ReservedQuestions).OfType<ChoiceQuestion>()
             .Where(question => question.Kind == "single-choice")

@@ -55,7 +55,7 @@ public sealed class Family
     }
 
     /// <summary>Returns the variant texts in a seed's draw order. The first valid one is used.</summary>
-    internal IEnumerable<VariantText> InOrder(ulong seed) => Order(seed).Select(index => _texts[index]);
+    public IEnumerable<VariantText> InOrder(ulong seed) => Order(seed).Select(index => _texts[index]);
 
     private ImmutableArray<int> Order(ulong seed) => OptionOrder.Shuffled(seed, _texts.Length);
 

@@ -8,7 +8,7 @@ namespace Interview.Questions.Families;
 /// <param name="Template">The text, in which <c>{n}</c> stands for a value and <c>{= n + 1}</c> is computed.</param>
 /// <param name="Scenario">The family's scenario link with placeholders, or null if there is none.</param>
 /// <param name="Varied">The values drawn, by name.</param>
-internal sealed partial record VariantText(
+public sealed partial record VariantText(
     string Template, string? Scenario, ImmutableSortedDictionary<string, string> Varied)
 {
     private const string PlaceholderPattern = @"\{(=(?<formula>[^{}\n]+(\n[^{}\n]+)*)|(?<name>[a-z][a-z0-9-]*))\}";
@@ -16,7 +16,7 @@ internal sealed partial record VariantText(
     /// <summary>Reports the formulas that have syntax errors.</summary>
     /// <param name="template">The text of a family's file.</param>
     /// <param name="faults">Where to report them.</param>
-    public static void CheckFormulas(string template, FaultList faults)
+    internal static void CheckFormulas(string template, FaultList faults)
     {
         var formulas = PlaceholderRegex().Matches(template).Where(match => match.Groups["formula"].Success);
         foreach (var placeholder in formulas)
@@ -30,7 +30,7 @@ internal sealed partial record VariantText(
 
     /// <summary>Removes the placeholders from a template, preserving the line count.</summary>
     /// <param name="template">The text of a family's file.</param>
-    public static string StripPlaceholders(string template) =>
+    internal static string StripPlaceholders(string template) =>
         PlaceholderRegex().Replace(template, placeholder => new string('\n', placeholder.ValueSpan.Count('\n')));
 
     /// <summary>Substitutes the values into the template, and reports unresolved placeholders.</summary>
@@ -38,7 +38,7 @@ internal sealed partial record VariantText(
     /// The line count is preserved: line breaks within a formula move to the end of its paragraph, where blank lines
     /// are harmless.
     /// </remarks>
-    public string Fill(FaultList faults)
+    internal string Fill(FaultList faults)
     {
         var values = Values();
         var pendingLineBreaks = 0;
@@ -64,7 +64,7 @@ internal sealed partial record VariantText(
     }
 
     /// <summary>Evaluates a condition against this variant's values.</summary>
-    public FormulaResult Meets(string condition) => Formula.Compute(condition, Values().Number);
+    internal FormulaResult Meets(string condition) => Formula.Compute(condition, Values().Number);
 
     private static FormulaResult Value(Match placeholder, VariantValues values)
     {

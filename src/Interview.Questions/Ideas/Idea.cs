@@ -3,4 +3,4 @@ namespace Interview.Questions.Ideas;
 /// <summary>What an answer ends with: the name of the idea, and a line to say in an interview.</summary>
 /// <param name="Line">The line, without quotation marks, or null if the question has none.</param>
 /// <param name="Summary">The guide's summary, which stands in for a missing line, or null if none would fit.</param>
-internal sealed record Idea(string Name, string? Line, string? Summary, bool HasGuide);
+public sealed record Idea(string Name, string? Line, string? Summary, bool HasGuide);

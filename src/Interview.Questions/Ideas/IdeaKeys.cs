@@ -8,7 +8,7 @@ namespace Interview.Questions.Ideas;
 /// <param name="SayStart">The first words of one of the guide's Say lines.</param>
 /// <param name="SayText">A line of the question's own.</param>
 /// <param name="SayLine">The line of the file that has <c>say</c>.</param>
-internal sealed record IdeaKeys(string? Name, string? SayStart, string? SayText, int SayLine)
+public sealed record IdeaKeys(string? Name, string? SayStart, string? SayText, int SayLine)
 {
     private const string NameKey = "idea";
     private const string SayKey = "say";
@@ -17,7 +17,7 @@ internal sealed record IdeaKeys(string? Name, string? SayStart, string? SayText,
 
     public static ImmutableArray<string> Keys { get; } = [NameKey, SayKey, SayTextKey, BeyondGuideKey];
 
-    public static IdeaKeys None { get; } = new(Name: null, SayStart: null, SayText: null, SayLine: 1);
+    internal static IdeaKeys None { get; } = new(Name: null, SayStart: null, SayText: null, SayLine: 1);
 
     /// <summary>
     /// Whether the question needs more than its topic's guide explains: its author says so, or it's about another idea
@@ -27,7 +27,7 @@ internal sealed record IdeaKeys(string? Name, string? SayStart, string? SayText,
 
     private bool IsMarkedBeyondGuide { get; init; }
 
-    public static IdeaKeys Read(Fields question, FaultList faults)
+    internal static IdeaKeys Read(Fields question, FaultList faults)
     {
         if (question.Has(SayKey) && question.Has(SayTextKey))
         {
@@ -45,7 +45,7 @@ internal sealed record IdeaKeys(string? Name, string? SayStart, string? SayText,
     }
 
     /// <summary>Returns null if there's no name to show.</summary>
-    public Idea? Resolve(Topic? topic, Guide? guide)
+    internal Idea? Resolve(Topic? topic, Guide? guide)
     {
         if ((Name ?? topic?.Title) is not { } name)
         {
@@ -60,7 +60,7 @@ internal sealed record IdeaKeys(string? Name, string? SayStart, string? SayText,
         return new Idea(name, SayText ?? guideLine, summary, HasGuide: guide is not null);
     }
 
-    public void Check(Guide? guide, FaultList faults)
+    internal void Check(Guide? guide, FaultList faults)
     {
         if (SayStart is null)
         {

@@ -11,12 +11,12 @@ using Interview.Simulation.Scenarios.Drills;
 namespace Interview.Questions.Kinds;
 
 /// <summary>Translates answers that change settings into links to the question's scenario.</summary>
-internal static class AnswerSettings
+public static class AnswerSettings
 {
-    public const string Key = "answer-sets";
+    internal const string Key = "answer-sets";
 
     /// <summary>Marks an option that the scenario can't show.</summary>
-    public const string None = "none";
+    internal const string None = "none";
 
     /// <summary>The link for a canonical response. Null if it isn't a setting or is out of range.</summary>
     public static string? FindForResponse(Question question, string response) => question switch
@@ -35,7 +35,7 @@ internal static class AnswerSettings
         FindCorrectResponse(question) is { } response ? FindForResponse(question, response) : null;
 
     /// <summary>Applies a query to the question's settings. Null if any value would have to be adjusted.</summary>
-    public static string? Apply(Question question, string? changes)
+    internal static string? Apply(Question question, string? changes)
     {
         if (changes is null or None)
         {

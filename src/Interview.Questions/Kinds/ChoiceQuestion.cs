@@ -127,7 +127,7 @@ public sealed record ChoiceOption(RichText Text, bool IsRight, string? Misconcep
     internal char? Letter { get; init; }
 
     /// <summary>The text as it's shown: after its letter, unless the author has typed that.</summary>
-    internal string LabelHtml => Letter is null || StartsWithLetter ? Text.Html : $"<b>{Letter}.</b> {Text.Html}";
+    public string LabelHtml => Letter is null || StartsWithLetter ? Text.Html : $"<b>{Letter}.</b> {Text.Html}";
 
     private bool StartsWithLetter => Text.Plain is [var first, '.' or ')', ' ', ..] && first == Letter;
 

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Questions.Kinds;
 
 /// <summary>A kind without options: the answer is typed, or built step by step.</summary>
-internal abstract class FreeResponseKind<TQuestion> : UnshuffledKind<TQuestion>
+public abstract class FreeResponseKind<TQuestion> : UnshuffledKind<TQuestion>
     where TQuestion : Question
 {
     protected override double ComputeGuessChance(TQuestion question) => 0;

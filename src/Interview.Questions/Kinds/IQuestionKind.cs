@@ -8,7 +8,7 @@ namespace Interview.Questions.Kinds;
 /// Derive from <see cref="QuestionKind{TQuestion}"/>. A parameter named <c>order</c> has the file position of the
 /// option at each screen position.
 /// </remarks>
-internal interface IQuestionKind
+public interface IQuestionKind
 {
     /// <summary>The value of the <c>kind:</c> key.</summary>
     string Name { get; }

@@ -4,13 +4,13 @@ namespace Interview.Questions.Kinds;
 /// <param name="Asked">The question as it was asked.</param>
 /// <param name="Indexes">The new position of each surviving part, by its old position.</param>
 /// <param name="Count">The number of parts in the corrected version.</param>
-internal sealed record PartMap(Question Asked, IReadOnlyDictionary<int, int> Indexes, int Count)
+public sealed record PartMap(Question Asked, IReadOnlyDictionary<int, int> Indexes, int Count)
 {
     /// <summary>Determines whether the candidate saw the part that's now at a position.</summary>
-    public bool WasAsked(int index) => Indexes.Values.Contains(index);
+    internal bool WasAsked(int index) => Indexes.Values.Contains(index);
 
     /// <summary>Maps comma-separated positions. A removed part maps to a value that no question accepts.</summary>
-    public string MapPositions(string response) => Positions.Map(
+    internal string MapPositions(string response) => Positions.Map(
         response,
         oldIndex => Indexes.TryGetValue(oldIndex, out var newIndex) ? Positions.Format(newIndex) : Positions.Invalid);
 
@@ -19,7 +19,7 @@ internal sealed record PartMap(Question Asked, IReadOnlyDictionary<int, int> Ind
     /// </summary>
     /// <param name="firstBefore">The position of the first entry's part in the question that was asked.</param>
     /// <param name="firstAfter">The position of the first entry's part in the corrected version.</param>
-    public string? Reorder(string response, char separator, int firstBefore = 0, int firstAfter = 0)
+    internal string? Reorder(string response, char separator, int firstBefore = 0, int firstAfter = 0)
     {
         var entries = response.Split(separator);
         var moved = Indexes.Where(pair => pair.Key >= firstBefore).OrderBy(pair => pair.Value).ToList();

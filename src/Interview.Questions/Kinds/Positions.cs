@@ -4,10 +4,10 @@ using System.Globalization;
 namespace Interview.Questions.Kinds;
 
 /// <summary>Reads and rewrites comma-separated positions, such as <c>0,3</c>.</summary>
-internal static class Positions
+public static class Positions
 {
     /// <summary>An entry that no question accepts.</summary>
-    public const string Invalid = "?";
+    internal const string Invalid = "?";
 
     /// <summary>Parses the entries that aren't empty. One that isn't a position becomes null.</summary>
     public static IEnumerable<int?> Parse(string text) =>
@@ -16,11 +16,11 @@ internal static class Positions
     public static string Format(int position) => position.ToString(CultureInfo.InvariantCulture);
 
     /// <summary>Converts screen positions to file positions.</summary>
-    public static string ToFile(string shown, ImmutableArray<int> order) =>
+    internal static string ToFile(string shown, ImmutableArray<int> order) =>
         Map(shown, index => index < order.Length ? Format(order[index]) : Invalid);
 
     /// <summary>Replaces each position. An empty entry stays empty.</summary>
-    public static string Map(string text, Func<int, string> replace)
+    internal static string Map(string text, Func<int, string> replace)
     {
         return string.Join(',', text.Split(',').Select(MapEntry));
 
@@ -36,7 +36,7 @@ internal static class Positions
     }
 
     /// <summary>Reorders the entries; there is one per option.</summary>
-    public static string Reorder(string text, IEnumerable<int> order)
+    internal static string Reorder(string text, IEnumerable<int> order)
     {
         var entries = text.Split(',');
         return string.Join(',', order.Select(index => index < entries.Length ? entries[index] : Invalid));

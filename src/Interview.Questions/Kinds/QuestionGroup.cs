@@ -1,7 +1,7 @@
 namespace Interview.Questions.Kinds;
 
 /// <summary>The kinds that a candidate needn't tell apart, in the order in which an invitation lists them.</summary>
-internal enum QuestionGroup
+public enum QuestionGroup
 {
     None,
     MultipleChoice,

@@ -5,7 +5,7 @@ namespace Interview.Questions.Kinds;
 
 /// <summary>The base of every kind. <see cref="IQuestionKind"/> describes the members.</summary>
 /// <remarks>Most are abstract, so a new kind doesn't compile until it defines how it's shown and reordered.</remarks>
-internal abstract class QuestionKind<TQuestion> : IQuestionKind
+public abstract class QuestionKind<TQuestion> : IQuestionKind
     where TQuestion : Question
 {
     public abstract string Name { get; }

@@ -17,9 +17,9 @@ using Interview.Questions.Kinds.TrueFalse;
 namespace Interview.Questions.Kinds;
 
 /// <summary>The registry of question kinds.</summary>
-internal static class QuestionKinds
+public static class QuestionKinds
 {
-    public static ImmutableArray<IQuestionKind> All { get; } =
+    internal static ImmutableArray<IQuestionKind> All { get; } =
     [
         new SingleChoiceKind(), new MultipleChoiceKind(), new TrueFalseKind(), new NumericKind(), new OrderKind(),
         new MatchKind(), new ClozeKind(), new OpenKind(), new PredictKind(), new ScheduleKind(), new FixKind(),
@@ -27,10 +27,10 @@ internal static class QuestionKinds
     ];
 
     /// <summary>The comma-separated kind names, for messages.</summary>
-    public static string Names => string.Join(", ", All.Select(kind => kind.Name));
+    internal static string Names => string.Join(", ", All.Select(kind => kind.Name));
 
     /// <summary>The front matter keys of all kinds.</summary>
-    public static ImmutableArray<string> AllKeys { get; } =
+    internal static ImmutableArray<string> AllKeys { get; } =
         [.. All.SelectMany(kind => kind.Keys).Distinct(StringComparer.Ordinal)];
 
     /// <summary>The kind with a name, or null.</summary>

@@ -6,10 +6,10 @@ namespace Interview.Questions.Kinds;
 /// <param name="Index">Its position in the file. Keep it from the browser until the answer is revealed.</param>
 /// <param name="Value">The value of its input.</param>
 /// <param name="Response">The canonical response for choosing only this option.</param>
-internal sealed record QuestionOption(int Index, string Value, string Response, string LabelHtml)
+public sealed record QuestionOption(int Index, string Value, string Response, string LabelHtml)
 {
     /// <summary>Creates options whose values are their responses.</summary>
-    public static IEnumerable<QuestionOption> FromWords(IEnumerable<(string Value, string Label)> words) =>
+    internal static IEnumerable<QuestionOption> FromWords(IEnumerable<(string Value, string Label)> words) =>
         words.Select((word, index) =>
             new QuestionOption(index, word.Value, word.Value, WebUtility.HtmlEncode(word.Label)));
 

@@ -4,7 +4,7 @@ namespace Interview.Questions.Kinds;
 /// <param name="MaxLength">The maximum length of each field, in characters.</param>
 /// <param name="AcceptsNumbers">Whether a field may hold a number, written as in the visitor's locale.</param>
 /// <param name="Separator">What separates the fields, or null if there's only one.</param>
-internal sealed record TypedInput(int MaxLength, bool AcceptsNumbers, char? Separator = null)
+public sealed record TypedInput(int MaxLength, bool AcceptsNumbers, char? Separator = null)
 {
     public bool IsTooLong(string text)
     {

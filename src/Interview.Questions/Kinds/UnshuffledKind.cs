@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Questions.Kinds;
 
 /// <summary>A kind that looks the same to everyone, so its inputs hold the response itself.</summary>
-internal abstract class UnshuffledKind<TQuestion> : QuestionKind<TQuestion>
+public abstract class UnshuffledKind<TQuestion> : QuestionKind<TQuestion>
     where TQuestion : Question
 {
     public override string ToSubmission(string shown, ImmutableArray<int> order) => shown;

@@ -39,4 +39,4 @@ internal static class CapacitiesReader
 }
 
 /// <summary>A capacity, and a sentence that says whether its best and worst cases are published or assumed.</summary>
-internal sealed record SourcedCapacity(Capacity Capacity, string Basis, ImmutableArray<Citation> Sources);
+public sealed record SourcedCapacity(Capacity Capacity, string Basis, ImmutableArray<Citation> Sources);

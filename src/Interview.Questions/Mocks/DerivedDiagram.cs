@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Questions.Mocks;
 
 /// <summary>Derives a diagram from a flow, or from the flows and sequences of a mock interview.</summary>
-internal static class DerivedDiagram
+public static class DerivedDiagram
 {
     private const int MaxLabelLength = 32;
     private const int MaxWordsInPartName = 3;
@@ -19,7 +19,7 @@ internal static class DerivedDiagram
     ];
 
     /// <summary>A step for each path of a flow, and one for each sequence.</summary>
-    public static MockDiagram Build(ImmutableArray<MockStage> stages)
+    internal static MockDiagram Build(ImmutableArray<MockStage> stages)
     {
         var diagram = new DiagramBuilder();
         foreach (var (index, stage) in stages.Index())

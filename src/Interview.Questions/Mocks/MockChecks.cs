@@ -4,10 +4,10 @@ using Interview.Questions.Rendering;
 namespace Interview.Questions.Mocks;
 
 /// <summary>Verifies the numbers in a mock interview against their simulation runs.</summary>
-internal static class MockChecks
+public static class MockChecks
 {
     /// <summary>Runs the interview's scenarios, and returns an error for each number that differs.</summary>
-    public static IEnumerable<Fault> Verify(ReadMock read) =>
+    internal static IEnumerable<Fault> Verify(ReadMock read) =>
         from link in read.Links
         where read.Mock is not null && link.Proof is not null
         where link.Address.StartsWith(ScenarioLink.Folder, StringComparison.Ordinal)

@@ -31,10 +31,10 @@ public sealed record MockInterview(
     public MockDiagram Diagram { get; init; } = DerivedDiagram.Build(Stages);
 
     /// <summary>The 30-second answer that opens the worked design; may be empty.</summary>
-    internal string ShortAnswer { get; init; } = "";
+    public string ShortAnswer { get; init; } = "";
 
     /// <summary>The load that designs run against, or null if this interview doesn't offer a run.</summary>
-    internal MockWorkload? Workload { get; init; }
+    public MockWorkload? Workload { get; init; }
 
     /// <summary>The total duration of all stages, in minutes.</summary>
     public int Minutes => Stages.Sum(stage => stage.Minutes);
@@ -59,7 +59,7 @@ public sealed record MockStage(
     ImmutableArray<RichText> Rubric)
 {
     /// <summary>The name that pages show. Files, URLs, and downloads use <see cref="Name"/>.</summary>
-    internal string Title => MockPlan.GetTitle(Name);
+    public string Title => MockPlan.GetTitle(Name);
 }
 
 /// <summary>A question from the candidate in the first stage, or from the interviewer in later ones.</summary>

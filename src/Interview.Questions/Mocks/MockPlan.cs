@@ -5,7 +5,7 @@ namespace Interview.Questions.Mocks;
 /// <summary>The stages that a kind of mock interview has.</summary>
 /// <param name="Kind">The kind, as files call it.</param>
 /// <param name="Stages">The names of the stages in order, and how many minutes each takes.</param>
-internal sealed record MockPlan(string Kind, ImmutableArray<(string Name, int Minutes)> Stages)
+public sealed record MockPlan(string Kind, ImmutableArray<(string Name, int Minutes)> Stages)
 {
     public const string Clarify = "Clarify";
     public const string Sizing = "Sizing";
@@ -17,20 +17,20 @@ internal sealed record MockPlan(string Kind, ImmutableArray<(string Name, int Mi
     public const string Estimate = "Estimate";
     public const string Defend = "Defend";
     public const string Drills = "Drills";
-    public const string Diagram = "Diagram";
-    public const string Rubric = "Rubric";
-    public const string RedFlags = "Red flags";
-    public const string Sources = "Sources";
+    internal const string Diagram = "Diagram";
+    internal const string Rubric = "Rubric";
+    internal const string RedFlags = "Red flags";
+    internal const string Sources = "Sources";
 
     /// <summary>The levels for which answers are written.</summary>
-    public static ImmutableArray<string> Levels { get; } = ["Mid-level", "Senior", "Staff"];
+    internal static ImmutableArray<string> Levels { get; } = ["Mid-level", "Senior", "Staff"];
 
     /// <summary>The plan for a 45-minute system design interview.</summary>
     public static MockPlan Design { get; } = new(
         "design", [(Clarify, 5), (Sizing, 5), (HighLevelDesign, 12), (DeepDive, 15), (WhatIf, 8)]);
 
     /// <summary>The plan for a 25-minute round on one subject.</summary>
-    public static MockPlan Round { get; } = new(
+    internal static MockPlan Round { get; } = new(
         "round", [(Clarify, 3), (Answer, 10), (FollowUps, 6), (WhatIf, 6)]);
 
     /// <summary>The headings of a file in order.</summary>

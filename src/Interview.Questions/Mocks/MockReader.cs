@@ -332,5 +332,5 @@ internal sealed class MockReader
 /// <param name="File">The source file and its errors.</param>
 /// <param name="Mock">The interview, or null if the file has errors.</param>
 /// <param name="Links">The links in it, and what its drills run.</param>
-internal sealed record ReadMock(
+public sealed record ReadMock(
     string Slug, BankFile File, MockInterview? Mock, ImmutableArray<LinkUse> Links);

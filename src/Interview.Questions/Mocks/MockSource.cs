@@ -5,7 +5,7 @@ namespace Interview.Questions.Mocks;
 /// <summary>The text of a mock interview's two files. Rounds store it as their snapshot.</summary>
 /// <param name="Mock">The Markdown, with the prompts and the rubric.</param>
 /// <param name="Script">The YAML, with what the interviewer answers and listens for.</param>
-internal sealed record MockSource(string Mock, string Script)
+public sealed record MockSource(string Mock, string Script)
 {
     /// <summary>The script of a mock that has no script file.</summary>
     public const string EmptyScript = "{}";

@@ -5,7 +5,7 @@ namespace Interview.Questions.Mocks;
 /// <summary>What a mock declares under <c>run</c>: the load, and how its worked design carries it.</summary>
 /// <param name="Hints">What helps to find each flow in a drawing, including each option's version of it.</param>
 /// <param name="Worked">The worked design, without paths.</param>
-internal sealed record MockWorkload(Workload Workload, IReadOnlyDictionary<Flow, FlowHints> Hints, Design Worked)
+public sealed record MockWorkload(Workload Workload, IReadOnlyDictionary<Flow, FlowHints> Hints, Design Worked)
 {
     public const string FifoAnswer = "fifo";
     public const string LanesAnswer = "lanes";
@@ -44,7 +44,7 @@ internal sealed record MockWorkload(Workload Workload, IReadOnlyDictionary<Flow,
     /// <summary>One server in front of one database.</summary>
     public Design SingleServer => GetSingleServer(Worked.Choice);
 
-    public Design GetSingleServer(string? choice)
+    internal Design GetSingleServer(string? choice)
     {
         DesignBox[] boxes =
         [
@@ -63,7 +63,7 @@ internal sealed record MockWorkload(Workload Workload, IReadOnlyDictionary<Flow,
     }
 
     /// <summary>Applies the tempting design's changes to the worked design.</summary>
-    public Design GetTemptingDesign(TemptingDesign tempting)
+    internal Design GetTemptingDesign(TemptingDesign tempting)
     {
         var design = GetWorkedDesign(tempting.Choice);
         var paths = new Dictionary<string, IReadOnlyList<string>>(design.Paths, StringComparer.Ordinal);
@@ -92,7 +92,7 @@ internal sealed record MockWorkload(Workload Workload, IReadOnlyDictionary<Flow,
 /// <param name="Prompt">The question that asks for its home.</param>
 /// <param name="Words">Parts of the labels of boxes on its path.</param>
 /// <param name="HomeWords">Parts of its home's label.</param>
-internal sealed record FlowHints(string Prompt, string[] Words, string[] HomeWords, string[] WorkedPath)
+public sealed record FlowHints(string Prompt, string[] Words, string[] HomeWords, string[] WorkedPath)
 {
     public bool IsOnPath(string label) => Words.Any(word => label.Contains(word, StringComparison.OrdinalIgnoreCase));
 
@@ -104,7 +104,7 @@ internal sealed record FlowHints(string Prompt, string[] Words, string[] HomeWor
 /// <param name="Rule">The rule that it fails.</param>
 /// <param name="Flow">The ID of the flow whose load makes it fail.</param>
 /// <param name="Drawing">Chains of labels, such as <c>Browser -> API -> Postgres</c>.</param>
-internal sealed record TemptingDesign(
+public sealed record TemptingDesign(
     DesignRule Rule,
     string Flow,
     string? Choice,

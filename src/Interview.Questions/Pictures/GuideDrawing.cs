@@ -6,12 +6,12 @@ namespace Interview.Questions.Pictures;
 /// <param name="Topic">The guide's topic.</param>
 /// <param name="Name">An SVG file's name, or a fence's: <c>sequence</c> for the first, then <c>sequence 2</c>.</param>
 /// <param name="Caption">What the drawing shows about this question.</param>
-internal sealed record GuideDrawing(string Topic, string Name, string Caption, int Line)
+public sealed record GuideDrawing(string Topic, string Name, string Caption, int Line)
 {
-    public const string Key = "drawing";
+    internal const string Key = "drawing";
 
     /// <summary>Returns null if the question names no drawing.</summary>
-    public static GuideDrawing? Read(Fields question, FaultList faults)
+    internal static GuideDrawing? Read(Fields question, FaultList faults)
     {
         if (question.Map(Key) is not { } map)
         {
@@ -24,10 +24,10 @@ internal sealed record GuideDrawing(string Topic, string Name, string Caption, i
     }
 
     /// <summary>Returns null if the guide or its drawing is gone.</summary>
-    public DocumentPart? Find(BankContent content) =>
+    internal DocumentPart? Find(BankContent content) =>
         ListInGuide(content).FirstOrDefault(drawing => drawing.Name == Name).Part;
 
-    public void Check(BankContent content, FaultList faults)
+    internal void Check(BankContent content, FaultList faults)
     {
         var names = ListInGuide(content).Select(drawing => drawing.Name).ToList();
         if (!names.Contains(Name, StringComparer.Ordinal))

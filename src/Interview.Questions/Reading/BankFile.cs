@@ -7,7 +7,7 @@ namespace Interview.Questions.Reading;
 /// <param name="Path">The path relative to the content folder, with forward slashes.</param>
 /// <param name="Text">The text with line feeds, without a byte order mark; empty if it could not be read.</param>
 /// <param name="Faults">The errors found in the file.</param>
-internal sealed partial record BankFile(string Path, string Text, FaultList Faults)
+public sealed partial record BankFile(string Path, string Text, FaultList Faults)
 {
     private const char ByteOrderMark = '\uFEFF';
     private const char NonbreakingSpace = '\u00A0';

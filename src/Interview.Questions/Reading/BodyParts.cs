@@ -12,7 +12,7 @@ namespace Interview.Questions.Reading;
 /// <param name="Why">The blocks under "Why".</param>
 /// <param name="CommonAnswer">The blocks under "Where the common answer errs".</param>
 /// <param name="Own">The kind-specific sections, keyed by heading.</param>
-internal sealed partial record BodyParts(
+public sealed partial record BodyParts(
     int FirstLine,
     List<Block> Prompt,
     List<Block> Why,
@@ -47,7 +47,7 @@ internal sealed partial record BodyParts(
     /// <summary>Splits a body into sections, and reports missing, empty, duplicate, or unknown ones.</summary>
     /// <param name="kind">The kind that defines the additional sections, or null if it's unknown.</param>
     /// <param name="faults">Collects the errors.</param>
-    public static BodyParts Split(MarkdownBody body, IQuestionKind? kind, FaultList faults)
+    internal static BodyParts Split(MarkdownBody body, IQuestionKind? kind, FaultList faults)
     {
         var ownSections = kind?.Sections ?? [];
         var explainsItself = kind?.ExplainsItself ?? false;

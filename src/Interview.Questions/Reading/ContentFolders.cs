@@ -4,7 +4,7 @@ namespace Interview.Questions.Reading;
 
 /// <summary>An overlay of content folders. If two have the same file, the later folder wins.</summary>
 /// <param name="folders">The folders; the first is the bank itself.</param>
-internal sealed class ContentFolders(IEnumerable<string> folders)
+public sealed class ContentFolders(IEnumerable<string> folders)
 {
     private readonly ImmutableArray<string> _folders = [.. folders.Select(Path.GetFullPath)];
 
@@ -17,20 +17,20 @@ internal sealed class ContentFolders(IEnumerable<string> folders)
 
     /// <summary>The folders that have a file, in order.</summary>
     /// <param name="path">Its path within a content folder.</param>
-    public IEnumerable<string> FindFolders(string path) =>
+    internal IEnumerable<string> FindFolders(string path) =>
         _folders.Where(folder => File.Exists(Path.Combine(folder, path)));
 
     /// <summary>Whether one of the folders has a file.</summary>
-    public bool Has(string path) => FindFolders(path).Any();
+    internal bool Has(string path) => FindFolders(path).Any();
 
     /// <summary>Returns a file's full path in the last folder that has it, or else in the first folder.</summary>
-    public string GetPath(string path) => Path.Combine(GetFolder(path), path);
+    internal string GetPath(string path) => Path.Combine(GetFolder(path), path);
 
     /// <summary>Reads a file from the last folder that has it.</summary>
-    public BankFile Read(string path) => BankFile.Read(GetFolder(path), path);
+    internal BankFile Read(string path) => BankFile.Read(GetFolder(path), path);
 
     /// <summary>Lists a subfolder's files as relative paths without extensions, in ordinal order.</summary>
-    public List<string> ListNames(string below, string ending) =>
+    internal List<string> ListNames(string below, string ending) =>
     [
         .. _folders.Select(folder => Path.Combine(folder, below)).Where(Directory.Exists)
             .SelectMany(root => ListNamesIn(root, ending))

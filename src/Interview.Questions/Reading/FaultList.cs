@@ -8,7 +8,7 @@ namespace Interview.Questions.Reading;
 /// <param name="isForBank">
 /// Whether the bank's completeness requirements apply. If not, a prompt and an answer are enough.
 /// </param>
-internal sealed class FaultList(string file, bool isForBank = true)
+public sealed class FaultList(string file, bool isForBank = true)
 {
     private readonly List<Fault> _faults = [];
 
@@ -18,12 +18,12 @@ internal sealed class FaultList(string file, bool isForBank = true)
     public bool IsForBank => isForBank;
 
     /// <summary>Creates an empty list for parsing the same file again.</summary>
-    public FaultList CreateEmpty() => new(file, isForBank);
+    internal FaultList CreateEmpty() => new(file, isForBank);
 
     public void Add(int line, string problem, string advice) => _faults.Add(new Fault(file, line, problem, advice));
 
     /// <summary>Reports missing content, such as a source, only if the bank's requirements apply.</summary>
-    public void AddGap(int line, string problem, string advice)
+    internal void AddGap(int line, string problem, string advice)
     {
         if (isForBank)
         {
@@ -42,5 +42,5 @@ internal sealed class FaultList(string file, bool isForBank = true)
     /// <summary>Adds the errors from another parse of the same file.</summary>
     public void Add(FaultList other) => _faults.AddRange(other._faults);
 
-    public ImmutableArray<Fault> ToImmutableArray() => [.. _faults.Distinct()];
+    internal ImmutableArray<Fault> ToImmutableArray() => [.. _faults.Distinct()];
 }

@@ -7,7 +7,7 @@ namespace Interview.Questions.Reading;
 /// Provides typed access to a YAML map. Missing or mistyped values are reported and read as empty, so parsing continues
 /// and finds the remaining errors.
 /// </summary>
-internal sealed class Fields
+public sealed class Fields
 {
     private readonly YamlMap _map;
     private readonly FaultList _faults;
@@ -29,15 +29,15 @@ internal sealed class Fields
     }
 
     /// <summary>The line of a key, or the map's where it is missing.</summary>
-    public int LineOf(string key) => FindEntry(key)?.Line ?? _map.Line;
+    internal int LineOf(string key) => FindEntry(key)?.Line ?? _map.Line;
 
     /// <summary>A key's value with its place in the file, or null if it's missing or isn't a single value.</summary>
-    public YamlText? FindText(string key) => FindEntry(key)?.Value as YamlText;
+    internal YamlText? FindText(string key) => FindEntry(key)?.Value as YamlText;
 
     /// <summary>Whether a key is there.</summary>
     public bool Has(string key) => FindEntry(key) is not null;
 
-    public bool IsList(string key) => FindEntry(key)?.Value is YamlList;
+    internal bool IsList(string key) => FindEntry(key)?.Value is YamlList;
 
     /// <summary>Returns a required value, or reports an error and returns an empty string.</summary>
     public string Text(string key)
@@ -53,7 +53,7 @@ internal sealed class Fields
     }
 
     /// <summary>Returns a value that's required only in the bank, or an empty string if it's missing.</summary>
-    public string TextForBank(string key)
+    internal string TextForBank(string key)
     {
         if (FindEntry(key)?.Value is YamlText { Value.Length: > 0 } text)
         {
@@ -83,7 +83,7 @@ internal sealed class Fields
     }
 
     /// <summary>Returns a required integer within a range, or reports an error and returns the minimum.</summary>
-    public int Integer(string key, int min, int max)
+    internal int Integer(string key, int min, int max)
     {
         var text = Text(key);
         if (int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
@@ -102,7 +102,7 @@ internal sealed class Fields
     }
 
     /// <summary>Parses a key's number, such as 0.8 or 2e6, or reports an error and returns the minimum.</summary>
-    public double ParseNumber(string key, string text, double min = 0, double max = 1e21)
+    internal double ParseNumber(string key, string text, double min = 0, double max = 1e21)
     {
         if (double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
             && number >= min && number <= max)
@@ -115,7 +115,7 @@ internal sealed class Fields
     }
 
     /// <summary>Returns a required member of an enum, or reports an error and returns the first.</summary>
-    public T OneOf<T>(string key)
+    internal T OneOf<T>(string key)
         where T : struct, Enum
     {
         var names = Array.ConvertAll(Enum.GetNames<T>(), name => name.ToLowerInvariant());
@@ -130,7 +130,7 @@ internal sealed class Fields
     }
 
     /// <summary>A value that is true or false; false if the key is missing.</summary>
-    public bool IsTrue(string key)
+    internal bool IsTrue(string key)
     {
         var text = OptionalText(key);
         if (string.IsNullOrEmpty(text))
@@ -147,7 +147,7 @@ internal sealed class Fields
     }
 
     /// <summary>Returns a list's scalar values, or none if the key is missing.</summary>
-    public ImmutableArray<YamlText> Texts(string key)
+    internal ImmutableArray<YamlText> Texts(string key)
     {
         var items = ReadList(key);
         var texts = items.OfType<YamlText>().Where(text => text.Value.Length > 0).ToImmutableArray();
@@ -172,7 +172,7 @@ internal sealed class Fields
     }
 
     /// <summary>The keys and values below a key, or null if it is missing.</summary>
-    public YamlMap? Map(string key)
+    internal YamlMap? Map(string key)
     {
         var value = FindEntry(key)?.Value;
         if (value is not (null or YamlMap))
@@ -184,7 +184,7 @@ internal sealed class Fields
     }
 
     /// <summary>Reports a missing required key.</summary>
-    public void ReportMissing(string key) =>
+    internal void ReportMissing(string key) =>
         _faults.Add(_map.Line, $"The key \"{key}\" is missing.", $"Add {key}: and its value.");
 
     private YamlEntry? FindEntry(string key) => _map.Entries.FirstOrDefault(entry => entry.Key == key);

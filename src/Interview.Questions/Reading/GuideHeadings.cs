@@ -5,13 +5,13 @@ using Markdig.Syntax;
 namespace Interview.Questions.Reading;
 
 /// <summary>Enforces the standard headings, so that all guides have the same structure.</summary>
-internal static class GuideHeadings
+public static class GuideHeadings
 {
     public const string WhyItMatters = "Why it matters";
-    public const string TradeOff = "The trade-off";
+    internal const string TradeOff = "The trade-off";
     public const string Say = "Say";
-    public const string PushBack = "When they push back";
-    public const string Numbers = "Numbers";
+    internal const string PushBack = "When they push back";
+    internal const string Numbers = "Numbers";
     private const string Incident = "It happened";
     private const string Avoid = "Don't say";
 
@@ -29,12 +29,12 @@ internal static class GuideHeadings
         + $"A long guide also has {FormatList(LongOnlyHeadings)} before \"## {Say}\".";
 
     /// <summary>Whether a guide has a section that only long ones have.</summary>
-    public static bool IsLong(MarkdownBody body) =>
+    internal static bool IsLong(MarkdownBody body) =>
         body.Blocks.OfType<HeadingBlock>()
             .Any(heading => LongOnlyHeadings.Contains(PlainText.Extract([heading]), StringComparer.Ordinal));
 
     /// <summary>Reports the first unexpected heading, and any empty sections.</summary>
-    public static void Check(MarkdownBody body, bool hasOwnHeadings, FaultList faults)
+    internal static void Check(MarkdownBody body, bool hasOwnHeadings, FaultList faults)
     {
         var blocks = body.Blocks.Where(block => block is not LinkReferenceDefinitionGroup).ToArray();
         var headings = FindSections(blocks).ToArray();
@@ -84,7 +84,7 @@ internal static class GuideHeadings
     }
 
     /// <summary>Returns the section headings, excluding the questions under "When they push back".</summary>
-    public static IEnumerable<HeadingBlock> FindSections(IEnumerable<Block> blocks)
+    internal static IEnumerable<HeadingBlock> FindSections(IEnumerable<Block> blocks)
     {
         HeadingBlock? section = null;
         foreach (var heading in blocks.OfType<HeadingBlock>())
@@ -101,7 +101,7 @@ internal static class GuideHeadings
     }
 
     /// <summary>Returns a section's URL fragment, such as <c>dont-say</c>.</summary>
-    public static string GetFragment(string heading) => Anchors.FromHeading(heading == AvoidInFull ? Avoid : heading);
+    internal static string GetFragment(string heading) => Anchors.FromHeading(heading == AvoidInFull ? Avoid : heading);
 
     private static string FormatList(IEnumerable<string> names) =>
         string.Join(", ", names.Select(name => $"\"## {name}\""));

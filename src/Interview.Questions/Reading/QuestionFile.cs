@@ -5,7 +5,7 @@ using Markdig.Syntax;
 namespace Interview.Questions.Reading;
 
 /// <summary>The input to a kind's parser, which removes its blocks from the prompt, then builds the head.</summary>
-internal sealed class QuestionFile
+public sealed class QuestionFile
 {
     /// <summary>The keys of the front matter.</summary>
     public required Fields Fields { get; init; }
@@ -38,7 +38,7 @@ internal sealed class QuestionFile
     public required Registers Registers { get; init; }
 
     /// <summary>Returns the question's own feedback for a misconception, or else the registered correction.</summary>
-    public RichText Feedback(string misconception, RichText own, int line)
+    internal RichText Feedback(string misconception, RichText own, int line)
     {
         Misconceptions.Add(misconception);
         var repair = Registers.Repair(misconception, line, Faults);
@@ -60,5 +60,5 @@ internal sealed class QuestionFile
     }
 
     /// <summary>Renders Markdown from the front matter.</summary>
-    public RichText Text(string markdown, int line) => MarkdownFile.Inline(markdown, line, Body, Faults);
+    internal RichText Text(string markdown, int line) => MarkdownFile.Inline(markdown, line, Body, Faults);
 }

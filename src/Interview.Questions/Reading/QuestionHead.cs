@@ -6,7 +6,7 @@ using Interview.Questions.Runs;
 namespace Interview.Questions.Reading;
 
 /// <summary>The fields common to all question kinds.</summary>
-internal sealed record QuestionHead(
+public sealed record QuestionHead(
     string Id,
     string Title,
     string Topic,

@@ -13,7 +13,7 @@ using Markdig.Syntax;
 namespace Interview.Questions.Reading;
 
 /// <summary>Reads a question file.</summary>
-internal static class QuestionReader
+public static class QuestionReader
 {
     public const string Points = "points";
     public const string Minutes = "minutes";
@@ -55,7 +55,7 @@ internal static class QuestionReader
     }
 
     /// <summary>Parses a file that may be outside the bank, so its ID is the one that it declares.</summary>
-    public static ReadQuestion ReadWithDeclaredId(BankFile file, Registers registers)
+    internal static ReadQuestion ReadWithDeclaredId(BankFile file, Registers registers)
     {
         var markdown = MarkdownFile.Read(file, MarkdownBody.WithinPage);
         if (markdown is null)
@@ -267,7 +267,7 @@ internal static class QuestionReader
 /// <param name="Question">The question, or null if the file has errors.</param>
 /// <param name="Links">The links in its texts.</param>
 /// <param name="Misconceptions">The misconceptions that the question tests for.</param>
-internal sealed record ReadQuestion(
+public sealed record ReadQuestion(
     string Id,
     BankFile File,
     string? DeclaredId,
@@ -278,6 +278,6 @@ internal sealed record ReadQuestion(
     ImmutableArray<string> Misconceptions)
 {
     /// <summary>Creates the result for an unreadable file.</summary>
-    public static ReadQuestion Nothing(string id, BankFile file) =>
+    internal static ReadQuestion Nothing(string id, BankFile file) =>
         new(id, file, DeclaredId: null, IdLine: 1, ScenarioLine: 1, Question: null, Links: [], Misconceptions: []);
 }

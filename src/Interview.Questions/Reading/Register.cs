@@ -7,4 +7,4 @@ namespace Interview.Questions.Reading;
 /// <param name="Entries">The entries, in file order.</param>
 /// <param name="ByName">The entries, keyed by name.</param>
 /// <param name="IsWhole">Whether the file had no errors, so that an unknown name is an invalid reference.</param>
-internal sealed record Register<T>(ImmutableArray<T> Entries, FrozenDictionary<string, T> ByName, bool IsWhole);
+public sealed record Register<T>(ImmutableArray<T> Entries, FrozenDictionary<string, T> ByName, bool IsWhole);

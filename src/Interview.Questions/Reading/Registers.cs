@@ -10,7 +10,7 @@ namespace Interview.Questions.Reading;
 /// If a register has errors, unknown names aren't reported against questions. The error is reported once, at its
 /// source, and the name serves as a placeholder so that no question is lost.
 /// </remarks>
-internal sealed class Registers(
+public sealed class Registers(
     Register<Topic> topics,
     Register<Source> sources,
     Register<Misconception> misconceptions,
@@ -36,21 +36,22 @@ internal sealed class Registers(
         stories);
 
     /// <summary>Returns a copy with the stories that provide display names for settings.</summary>
-    public Registers With(ImmutableArray<ScenarioStory> newStories) => new(topics, sources, misconceptions, newStories);
+    internal Registers With(ImmutableArray<ScenarioStory> newStories) =>
+        new(topics, sources, misconceptions, newStories);
 
     /// <summary>These registers, for questions that name and explain their own misconceptions.</summary>
-    public Registers WithoutMisconceptions() =>
+    internal Registers WithoutMisconceptions() =>
         new(topics, sources, Unknown<Misconception>() with { IsWhole = true }, stories);
 
     /// <summary>Returns the display names of a scenario's settings, from its story.</summary>
-    public SettingWords GetWords(IScenario scenario) =>
+    internal SettingWords GetWords(IScenario scenario) =>
         FindStory(scenario) is { } story ? new SettingWords(story.Words) : SettingWords.None;
 
-    public PhraseReplacer GetPhrases(IScenario scenario) =>
+    internal PhraseReplacer GetPhrases(IScenario scenario) =>
         FindStory(scenario) is { } story ? new PhraseReplacer(story.Terms) : PhraseReplacer.None;
 
     /// <summary>Returns the topic slug, and reports an error if it's unknown.</summary>
-    public string Topic(string slug, int line, FaultList faults)
+    internal string Topic(string slug, int line, FaultList faults)
     {
         if (slug.Length > 0 && topics.IsWhole && !topics.ByName.ContainsKey(slug))
         {
@@ -61,7 +62,7 @@ internal sealed class Registers(
     }
 
     /// <summary>Reads the slugs under <c>topics</c>, and reports an error if there are none.</summary>
-    public ImmutableArray<string> ReadTopics(Fields fields, FaultList faults)
+    internal ImmutableArray<string> ReadTopics(Fields fields, FaultList faults)
     {
         var written = fields.Texts("topics");
         if (written.IsEmpty)
@@ -74,7 +75,7 @@ internal sealed class Registers(
     }
 
     /// <summary>Reads the citations under <c>sources</c>. The bank requires at least one.</summary>
-    public ImmutableArray<Citation> ReadCitations(Fields fields, FaultList faults)
+    internal ImmutableArray<Citation> ReadCitations(Fields fields, FaultList faults)
     {
         var written = fields.Texts("sources");
         if (written.IsEmpty)
@@ -92,7 +93,7 @@ internal sealed class Registers(
     /// Returns a misconception's correction, and reports an unknown name. Without an entry, returns null, or empty text
     /// if the register is incomplete.
     /// </summary>
-    public RichText? Repair(string misconception, int line, FaultList faults)
+    internal RichText? Repair(string misconception, int line, FaultList faults)
     {
         if (misconceptions.ByName.TryGetValue(misconception, out var known))
         {

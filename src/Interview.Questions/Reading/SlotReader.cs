@@ -1,11 +1,11 @@
 namespace Interview.Questions.Reading;
 
 /// <summary>Reads <c>slots</c>, the words that replace a scenario's own in its widget.</summary>
-internal static class SlotReader
+public static class SlotReader
 {
-    public const string Key = "slots";
+    internal const string Key = "slots";
 
-    public static Dictionary<string, string> Read(Fields fields, FaultList faults)
+    internal static Dictionary<string, string> Read(Fields fields, FaultList faults)
     {
         var slots = new Dictionary<string, string>(StringComparer.Ordinal);
         foreach (var slot in fields.Map(Key)?.Entries ?? [])

@@ -2,9 +2,9 @@ namespace Interview.Questions.Reading;
 
 /// <summary>The exception for a file that <see cref="TextFile"/> can't decode. Users see its message.</summary>
 /// <param name="hasNull">Whether the first character that can't be read is a null.</param>
-internal sealed class TextEncodingException(int line, bool hasNull) : FormatException
+public sealed class TextEncodingException(int line, bool hasNull) : FormatException
 {
-    public const string Cause = "This file isn't UTF-8 text.";
+    internal const string Cause = "This file isn't UTF-8 text.";
 
     private const string SaveAsUtf8 = "Save it with the UTF-8 encoding (in Excel, as CSV UTF-8).";
 

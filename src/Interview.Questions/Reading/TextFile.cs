@@ -3,7 +3,7 @@ using System.Text;
 namespace Interview.Questions.Reading;
 
 /// <summary>Decodes every text file that people give us. It never guesses an encoding.</summary>
-internal static class TextFile
+public static class TextFile
 {
     private const char Replacement = '\uFFFD';
 

@@ -4,10 +4,10 @@ namespace Interview.Questions.Reading;
 
 /// <summary>A YAML node with its line number, for error messages.</summary>
 /// <param name="Line">The line of the file, from 1.</param>
-internal abstract record YamlNode(int Line);
+public abstract record YamlNode(int Line);
 
 /// <summary>A single value.</summary>
-internal sealed record YamlText(int Line, string Value) : YamlNode(Line)
+public sealed record YamlText(int Line, string Value) : YamlNode(Line)
 {
     /// <summary>The line on which the value's text starts, if it's a block that keeps its line breaks.</summary>
     public int? BlockLine { get; init; }
@@ -17,7 +17,7 @@ internal sealed record YamlText(int Line, string Value) : YamlNode(Line)
 internal sealed record YamlList(int Line, ImmutableArray<YamlNode> Items) : YamlNode(Line);
 
 /// <summary>A YAML mapping with unique keys.</summary>
-internal sealed record YamlMap(int Line, ImmutableArray<YamlEntry> Entries) : YamlNode(Line);
+public sealed record YamlMap(int Line, ImmutableArray<YamlEntry> Entries) : YamlNode(Line);
 
 /// <summary>A key with its value.</summary>
-internal sealed record YamlEntry(int Line, string Key, YamlNode Value);
+public sealed record YamlEntry(int Line, string Key, YamlNode Value);

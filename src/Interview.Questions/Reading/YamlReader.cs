@@ -6,7 +6,7 @@ using YamlDotNet.Core.Events;
 namespace Interview.Questions.Reading;
 
 /// <summary>Parses YAML with line numbers. Aliases are rejected because they can expand enormously.</summary>
-internal sealed class YamlReader
+public sealed class YamlReader
 {
     private readonly int _linesBefore;
     private readonly FaultList _faults;
@@ -28,7 +28,7 @@ internal sealed class YamlReader
     /// <summary>Parses a YAML mapping, or reports an error and returns null.</summary>
     /// <param name="linesBefore">How many lines of the file come before it.</param>
     /// <param name="faults">Collects the errors.</param>
-    public static YamlMap? Read(string yaml, int linesBefore, FaultList faults)
+    internal static YamlMap? Read(string yaml, int linesBefore, FaultList faults)
     {
         if (TextLimits.CheckYaml(yaml) is { } excess)
         {

@@ -7,11 +7,11 @@ namespace Interview.Questions.Rendering;
 /// <param name="Proof">
 /// The facts of a scenario's run on which the text rests, such as <c>works=both; miss=0</c>; null if none is named.
 /// </param>
-internal sealed record LinkUse(int Line, string Address, bool LacksAltText = false, string? Proof = null)
+public sealed record LinkUse(int Line, string Address, bool LacksAltText = false, string? Proof = null)
 {
     /// <summary>The prefix of a fact assertion, in inline code or a link title.</summary>
-    public const string FactKey = "fact: ";
+    internal const string FactKey = "fact: ";
 
     /// <summary>The separator between facts.</summary>
-    public const string FactSeparator = "; ";
+    internal const string FactSeparator = "; ";
 }

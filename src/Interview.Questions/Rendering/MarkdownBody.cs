@@ -13,13 +13,13 @@ namespace Interview.Questions.Rendering;
 /// Raw HTML is escaped, custom attributes aren't supported, and <see cref="MarkdownSanitizer"/> cleans the tree before
 /// rendering.
 /// </remarks>
-internal sealed class MarkdownBody
+public sealed class MarkdownBody
 {
     /// <summary>The top heading level for text embedded in a page with its own title and sections.</summary>
-    public const int WithinPage = 3;
+    internal const int WithinPage = 3;
 
     /// <summary>The top heading level for text that makes up a whole page.</summary>
-    public const int WholePage = 2;
+    internal const int WholePage = 2;
 
     private static readonly MarkdownPipeline Pipeline = NewPipeline();
 
@@ -54,7 +54,7 @@ internal sealed class MarkdownBody
     /// <param name="linesBefore">How many lines of the file come before it.</param>
     /// <param name="topHeading">The level of <c>##</c>, and also of <c>#</c>, since the page has the title.</param>
     /// <param name="transform">Changes the syntax tree before it's sanitized.</param>
-    public static MarkdownBody Parse(
+    internal static MarkdownBody Parse(
         string text, int linesBefore, int topHeading, Action<MarkdownDocument>? transform = null)
     {
         if (TextLimits.CheckMarkdown(text) is { } excess)
@@ -78,10 +78,10 @@ internal sealed class MarkdownBody
     }
 
     /// <summary>The line of the file on which a part begins, from 1.</summary>
-    public int LineOf(MarkdownObject part) => part.Line + 1 + _linesBefore;
+    internal int LineOf(MarkdownObject part) => part.Line + 1 + _linesBefore;
 
     /// <summary>Returns the URL and text of a paragraph that contains only a link, or null otherwise.</summary>
-    public static (string Address, string Words)? LoneLink(Block block)
+    internal static (string Address, string Words)? LoneLink(Block block)
     {
         if (block is not ParagraphBlock { Inline.FirstChild: LinkInline link })
         {
@@ -98,7 +98,7 @@ internal sealed class MarkdownBody
     }
 
     /// <summary>Renders blocks as block-level HTML.</summary>
-    public RichText Render(IReadOnlyList<Block> blocks)
+    internal RichText Render(IReadOnlyList<Block> blocks)
     {
         var html = CaptureHtml(() =>
         {
@@ -111,7 +111,7 @@ internal sealed class MarkdownBody
     }
 
     /// <summary>Renders a single paragraph without its <c>p</c>, so that it fits into a label.</summary>
-    public RichText RenderInline(IReadOnlyList<Block> blocks)
+    internal RichText RenderInline(IReadOnlyList<Block> blocks)
     {
         if (blocks is not [ParagraphBlock { Inline: { } words }])
         {

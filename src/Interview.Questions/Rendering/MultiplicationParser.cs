@@ -6,7 +6,7 @@ using Markdig.Syntax.Inlines;
 namespace Interview.Questions.Rendering;
 
 /// <summary>Keeps the asterisks in <c>24*60*60</c>, <c>2**10</c>, and <c>2*n*m</c> from becoming emphasis.</summary>
-internal sealed class MultiplicationParser : InlineParser
+public sealed class MultiplicationParser : InlineParser
 {
     private const int MaxDistance = 80;
 

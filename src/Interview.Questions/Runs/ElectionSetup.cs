@@ -5,11 +5,11 @@ using Interview.Simulation.Clusters.Protocols.Raft;
 namespace Interview.Questions.Runs;
 
 /// <summary>Runs every order of an election on the Raft simulator.</summary>
-internal sealed record ElectionSetup(ElectionCheck Check) : RunSetup
+public sealed record ElectionSetup(ElectionCheck Check) : RunSetup
 {
-    public const string Model = "raft";
+    internal const string Model = "raft";
 
-    public static readonly ImmutableArray<string> Keys = ["votes", "fault"];
+    internal static readonly ImmutableArray<string> Keys = ["votes", "fault"];
 
     private enum VoteStorage
     {
@@ -17,7 +17,7 @@ internal sealed record ElectionSetup(ElectionCheck Check) : RunSetup
         Memory,
     }
 
-    public static ElectionSetup Read(Fields values)
+    internal static ElectionSetup Read(Fields values)
     {
         var persistsVote = !values.Has("votes") || values.OneOf<VoteStorage>("votes") == VoteStorage.Disk;
         var fault = values.Has("fault") ? values.OneOf<ElectionFault>("fault") : ElectionFault.None;

@@ -8,16 +8,16 @@ namespace Interview.Questions.Runs;
 /// <summary>Checks whether the history of one register is linearizable.</summary>
 /// <param name="Initial">The register's value before the first operation.</param>
 /// <param name="History">The operations, in the format of <see cref="HistoryText"/>.</param>
-internal sealed record HistorySetup(string Initial, YamlText History) : RunSetup
+public sealed record HistorySetup(string Initial, YamlText History) : RunSetup
 {
-    public const string Model = "linearizability";
+    internal const string Model = "linearizability";
 
-    public static readonly ImmutableArray<string> Keys = ["initial", "history"];
+    internal static readonly ImmutableArray<string> Keys = ["initial", "history"];
 
     /// <summary>The number of operations that fit in the history's picture.</summary>
     private const int MaxOperations = 8;
 
-    public static HistorySetup Read(Fields values) => new(
+    internal static HistorySetup Read(Fields values) => new(
         values.OptionalText("initial") ?? "0",
         values.FindText("history") ?? new YamlText(values.LineOf("history"), ""));
 

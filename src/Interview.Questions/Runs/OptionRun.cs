@@ -5,7 +5,7 @@ namespace Interview.Questions.Runs;
 
 /// <summary>What runs for one possible answer, and what has to come out if that answer is correct.</summary>
 /// <param name="cases">What to run. Empty if the answer can't be run.</param>
-internal sealed class OptionRun(ImmutableArray<RunSetup> cases)
+public sealed class OptionRun(ImmutableArray<RunSetup> cases)
 {
     private bool? _hasScript;
 
@@ -41,7 +41,7 @@ internal sealed class OptionRun(ImmutableArray<RunSetup> cases)
 
     /// <summary>Names the option in a message for its author.</summary>
     /// <param name="index">Its position in the file, from 0.</param>
-    public string Describe(int index) => Label.Length == 0 ? $"option {index + 1}" : $"option {index + 1} ({Label})";
+    internal string Describe(int index) => Label.Length == 0 ? $"option {index + 1}" : $"option {index + 1} ({Label})";
 
     private OptionVerdict Evaluate()
     {
@@ -54,9 +54,9 @@ internal sealed class OptionRun(ImmutableArray<RunSetup> cases)
 }
 
 /// <summary>Whether the run confirms an answer, and the result that shows it best.</summary>
-internal sealed record OptionVerdict(bool IsConfirmed, RunResult Evidence);
+public sealed record OptionVerdict(bool IsConfirmed, RunResult Evidence);
 
-internal enum OptionRole
+public enum OptionRole
 {
     /// <summary>It says what will happen.</summary>
     Prediction,

@@ -6,7 +6,7 @@ using Interview.Simulation.Races;
 namespace Interview.Questions.Runs;
 
 /// <summary>Runs a program for a question.</summary>
-internal sealed record ProgramSetup : RunSetup
+public sealed record ProgramSetup : RunSetup
 {
     private const int MaxStates = 2_000;
 

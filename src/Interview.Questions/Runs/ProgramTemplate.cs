@@ -5,22 +5,22 @@ using Interview.Simulation.Programs;
 namespace Interview.Questions.Runs;
 
 /// <summary>Fills in a program's <c>$names</c>, and traces the result back to the lines of its file.</summary>
-internal sealed partial class ProgramTemplate(YamlText program, IReadOnlyDictionary<string, YamlText> values)
+public sealed partial class ProgramTemplate(YamlText program, IReadOnlyDictionary<string, YamlText> values)
 {
     /// <summary>Lists the names that a text uses, without their dollar signs.</summary>
-    public static IEnumerable<string> ListNames(string text) =>
+    internal static IEnumerable<string> ListNames(string text) =>
         NameRegex().Matches(text).Select(name => name.Groups["name"].Value);
 
     /// <summary>Returns the program's text. A name without a value is left out.</summary>
-    public string Expand() => string.Concat(ListParts().Select(part => part.Value));
+    internal string Expand() => string.Concat(ListParts().Select(part => part.Value));
 
     /// <summary>Lists the names that the program or its values use, but that have no value.</summary>
-    public IEnumerable<string> ListMissingNames() => Fill(SplitLines(program)).Prepend(program)
+    internal IEnumerable<string> ListMissingNames() => Fill(SplitLines(program)).Prepend(program)
         .SelectMany(part => ListNames(part.Value))
         .Where(name => !values.ContainsKey(name));
 
     /// <summary>Finds the file's line for a one-based line and column of the expanded text.</summary>
-    public int FindFileLine(int line, int column)
+    internal int FindFileLine(int line, int column)
     {
         var lineStart = Expand().Split('\n').Take(line - 1).Sum(text => text.Length + 1);
         var offset = lineStart + column - 1;

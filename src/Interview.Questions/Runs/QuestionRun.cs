@@ -7,7 +7,7 @@ namespace Interview.Questions.Runs;
 /// <param name="Original">The system as the question describes it.</param>
 /// <param name="Options">One for each option of a choice, or none.</param>
 /// <param name="Slots">The question's words for the scenario's slots.</param>
-internal sealed record QuestionRun(
+public sealed record QuestionRun(
     int Line, OptionRun Original, ImmutableArray<OptionRun> Options, IReadOnlyDictionary<string, string> Slots)
 {
     /// <summary>The formula for a numeric answer.</summary>

@@ -6,17 +6,17 @@ namespace Interview.Questions.Runs;
 
 /// <summary>Runs one order of steps on the Raft simulator, starting from a question's logs.</summary>
 /// <param name="Steps">A line for each column of the picture. Semicolons separate the steps in a line.</param>
-internal sealed record RaftLogSetup(RaftStart Start, string Steps) : RunSetup
+public sealed record RaftLogSetup(RaftStart Start, string Steps) : RunSetup
 {
-    public const string Model = "raft-log";
+    internal const string Model = "raft-log";
 
-    public static readonly ImmutableArray<string> Keys = ["logs", "leader", "term", "committed", "steps"];
+    internal static readonly ImmutableArray<string> Keys = ["logs", "leader", "term", "committed", "steps"];
 
     private const int MaxLines = 4;
     private const int MaxStepsPerLine = 4;
     private const StringSplitOptions NonBlank = StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries;
 
-    public static RaftLogSetup Read(Fields values)
+    internal static RaftLogSetup Read(Fields values)
     {
         int? term = values.Has("term") ? values.Integer("term", 1, RaftStart.MaxTerm) : null;
         var committed = values.Has("committed") ? values.Integer("committed", 0, RaftStart.MaxEntries) : 0;

@@ -9,16 +9,16 @@ namespace Interview.Questions.Runs;
 /// <param name="Leader">The name of the server that has just been elected, if any.</param>
 /// <param name="Term">Every server's term, or null for the highest one in the logs.</param>
 /// <param name="Committed">The index up to which the servers know that their entries are committed.</param>
-internal sealed record RaftStart(string Logs, string? Leader, int? Term, int Committed)
+public sealed record RaftStart(string Logs, string? Leader, int? Term, int Committed)
 {
     /// <summary>A term has one digit, so that the entries line up in the picture.</summary>
-    public const int MaxTerm = 9;
+    internal const int MaxTerm = 9;
 
-    public const int MaxEntries = 12;
+    internal const int MaxEntries = 12;
 
     /// <summary>Creates the servers in their initial state.</summary>
     /// <exception cref="FormatException">The state is malformed, or breaks one of Raft's rules.</exception>
-    public ImmutableArray<RaftServer> CreateServers()
+    internal ImmutableArray<RaftServer> CreateServers()
     {
         var texts = Logs.Split('/');
         if (texts.Length is < 2 or > 5)

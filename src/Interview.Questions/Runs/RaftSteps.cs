@@ -4,17 +4,17 @@ using Interview.Simulation.Clusters.Protocols.Raft;
 namespace Interview.Questions.Runs;
 
 /// <summary>Runs steps such as "S1 replicates to S2 and S3". An invalid one throws a FormatException.</summary>
-internal static partial class RaftSteps
+public static partial class RaftSteps
 {
     public static string GetName(int server) => $"S{server + 1}";
 
-    public static int ParseServer(string name, int count)
+    internal static int ParseServer(string name, int count)
     {
         var server = Enumerable.Range(0, count).FirstOrDefault(index => GetName(index) == name, defaultValue: -1);
         return server >= 0 ? server : throw new FormatException($"There's no server \"{name}\".");
     }
 
-    public static void Run(RaftDriver driver, string step)
+    internal static void Run(RaftDriver driver, string step)
     {
         var names = ServerRegex().Matches(step);
         var servers = names.Select(name => ParseServer(name.Value, driver.Servers.Count)).ToList();

@@ -6,7 +6,7 @@ using Interview.Simulation.Races;
 namespace Interview.Questions.Runs;
 
 /// <summary>The values that a run ends with. An invalid formula throws a <see cref="FormatException"/>.</summary>
-internal sealed partial record RunResult(RunSetup Setup, ImmutableArray<(string Name, object Value)> Outputs)
+public sealed partial record RunResult(RunSetup Setup, ImmutableArray<(string Name, object Value)> Outputs)
 {
     /// <summary>The name of the value that says whether every invariant holds.</summary>
     public const string Holds = "holds";
@@ -50,7 +50,7 @@ internal sealed partial record RunResult(RunSetup Setup, ImmutableArray<(string 
     }
 
     /// <summary>Converts a result's name to the one that formulas use.</summary>
-    public static string ToIdentifier(string name) => name.Replace('-', '_');
+    internal static string ToIdentifier(string name) => name.Replace('-', '_');
 
     [GeneratedRegex(@"\{[^{}]+\}", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex PlaceholderRegex();

@@ -8,9 +8,9 @@ namespace Interview.Questions.Runs;
 
 /// <summary>Runs a scenario for a question.</summary>
 /// <param name="Link">The scenario and its settings, such as <c>quorum?n=3</c>.</param>
-internal sealed record ScenarioSetup(string Link) : RunSetup
+public sealed record ScenarioSetup(string Link) : RunSetup
 {
-    public const string SelectionKey = "selected";
+    internal const string SelectionKey = "selected";
 
     /// <summary>Two lettered events to compare, such as <c>d.b</c>, or empty.</summary>
     public string Selection { get; init; } = "";

@@ -1,4 +1,4 @@
 namespace Interview.Questions.Runs;
 
 /// <summary>Something that the prompt says a party does.</summary>
-internal sealed record SituationStep(string Party, string Action);
+public sealed record SituationStep(string Party, string Action);

@@ -8,7 +8,7 @@ namespace Interview.Questions.Runs;
 /// A wrong fix can run without showing the right one, so another try still means something. Explaining any other miss
 /// gives the answer away. Nothing here runs a simulation, so it's safe to call in a transaction.
 /// </remarks>
-internal static class TryRules
+public static class TryRules
 {
     /// <summary>Whether the learner can try again after a wrong answer.</summary>
     /// <param name="response">The wrong answer, as a canonical response.</param>

@@ -8,13 +8,13 @@ namespace Interview.Questions.Scripts;
 /// <param name="Same">The synonym groups.</param>
 /// <param name="UnknownReplies">The replies to a question with no known answer. Never empty.</param>
 /// <param name="Faults">The errors found in the file.</param>
-internal sealed record CommonIntents(
+public sealed record CommonIntents(
     ImmutableArray<Intent> Intents,
     ImmutableArray<ImmutableArray<string>> Same,
     ImmutableArray<string> UnknownReplies,
     ImmutableArray<Fault> Faults)
 {
-    public static CommonIntents Read(BankFile file)
+    internal static CommonIntents Read(BankFile file)
     {
         var map = YamlReader.ReadFile(file) ?? new YamlMap(Line: 1, Entries: []);
 
@@ -30,7 +30,7 @@ internal sealed record CommonIntents(
     }
 
     /// <summary>Reads an entry, here or in the file of a mock.</summary>
-    public static Intent ReadIntent(Fields fields) =>
+    internal static Intent ReadIntent(Fields fields) =>
         new(fields.Text("id"), fields.Text("means"), fields.Text("says"), IsFact: false)
         {
             Asked = ReadValues(fields, "asked"),
@@ -39,7 +39,7 @@ internal sealed record CommonIntents(
         };
 
     /// <summary>Reads the groups below <c>same</c>, here or in the file of a mock.</summary>
-    public static ImmutableArray<ImmutableArray<string>> ReadSynonyms(YamlMap map, FaultList faults)
+    internal static ImmutableArray<ImmutableArray<string>> ReadSynonyms(YamlMap map, FaultList faults)
     {
         var same = map.Entries.FirstOrDefault(entry => entry.Key == "same");
         if (same is null)

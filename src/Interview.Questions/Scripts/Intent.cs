@@ -7,7 +7,7 @@ namespace Interview.Questions.Scripts;
 /// <param name="Means">The label used in "Do you mean …?".</param>
 /// <param name="Says">The answer.</param>
 /// <param name="IsFact">Whether the answer is specific to the mock. Others leave the decision to the candidate.</param>
-internal sealed record Intent(string Id, string Means, string Says, bool IsFact)
+public sealed record Intent(string Id, string Means, string Says, bool IsFact)
 {
     /// <summary>Its heading in the list of requirements, if its ID doesn't make a good one.</summary>
     public string? Name { get; init; }
@@ -29,4 +29,4 @@ internal sealed record Intent(string Id, string Means, string Says, bool IsFact)
 /// <param name="Answers">The confidently matched intents, in message order.</param>
 /// <param name="Offers">The possible intents of an ambiguous part, likeliest first.</param>
 /// <param name="Questions">How many questions it has.</param>
-internal sealed record Understanding(ImmutableArray<Intent> Answers, ImmutableArray<Intent> Offers, int Questions);
+public sealed record Understanding(ImmutableArray<Intent> Answers, ImmutableArray<Intent> Offers, int Questions);

@@ -4,7 +4,7 @@ using Interview.Questions.Scripts.Matching;
 namespace Interview.Questions.Scripts;
 
 /// <summary>What a bank knows about words: the groups in <c>interviewer/synonyms.txt</c>, and word vectors.</summary>
-internal sealed class Lexicon
+public sealed class Lexicon
 {
     private const int MaxTermWords = 3;
 

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Questions.Scripts;
 
 /// <summary>The script for a what-if question: when it applies, its expected answer, and its narration.</summary>
-internal sealed record MockDrill
+public sealed record MockDrill
 {
     /// <summary>The scenario and its settings, without any fix. Empty if the drill is plain text.</summary>
     public string Run { get; init; } = "";
@@ -48,24 +48,24 @@ internal sealed record MockDrill
 /// <param name="Ask">The question.</param>
 /// <param name="Options">The possible answers, the right one first.</param>
 /// <param name="Run">The scenario and settings that prove the answer.</param>
-internal sealed record Prediction(string Ask, ImmutableArray<string> Options, string Run);
+public sealed record Prediction(string Ask, ImmutableArray<string> Options, string Run);
 
 /// <summary>A fix that a candidate can choose.</summary>
 /// <param name="Text">The fix.</param>
 /// <param name="Holds">Whether it works. If it has a run, lint proves this.</param>
 /// <param name="Why">The explanation.</param>
 /// <param name="Run">The scenario with the fix, such as <c>hot-key?k=10</c>, or null if it can't be simulated.</param>
-internal sealed record FixOption(string Text, bool Holds, string Why, string? Run);
+public sealed record FixOption(string Text, bool Holds, string Why, string? Run);
 
 /// <summary>What a script says about a run, for lint to prove.</summary>
 /// <param name="Line">The line in the script.</param>
 /// <param name="Run">The scenario and its settings.</param>
 /// <param name="Facts">Figures of the run, such as <c>oversold=0</c>, if any.</param>
 /// <param name="Holds">The outcome, if the script states one.</param>
-internal sealed record RunClaim(int Line, string Run, string? Facts, bool? Holds = null);
+public sealed record RunClaim(int Line, string Run, string? Facts, bool? Holds = null);
 
 /// <summary>A part of a good answer to a drill.</summary>
-internal enum DrillPart
+public enum DrillPart
 {
     /// <summary>Why it happens.</summary>
     Cause,

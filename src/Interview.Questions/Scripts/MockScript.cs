@@ -7,7 +7,7 @@ namespace Interview.Questions.Scripts;
 /// What the interviewer of a mock answers and listens for, from <c>interviewer/answers/&lt;slug&gt;.yaml</c>. What that
 /// file leaves out comes from the mock itself.
 /// </summary>
-internal sealed class MockScript
+public sealed class MockScript
 {
     private readonly Lazy<QuestionMatcher> _matcher;
 

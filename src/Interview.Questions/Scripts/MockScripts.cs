@@ -8,7 +8,7 @@ using Interview.Questions.Scripts.Matching;
 namespace Interview.Questions.Scripts;
 
 /// <summary>The optional files in a bank's <c>interviewer</c> folder, loaded lazily for fast startup.</summary>
-internal sealed class MockScripts
+public sealed class MockScripts
 {
     private const string Folder = "interviewer";
     private const string VectorsPath = $"{Folder}/vectors.bin";

@@ -4,7 +4,7 @@ namespace Interview.Questions.Scripts;
 
 /// <summary>A sequence of stems to match. Stop words may come between them, and any words at a gap.</summary>
 /// <param name="Parts">Its stems and gaps.</param>
-internal readonly record struct Phrase(ImmutableArray<string> Parts)
+public readonly record struct Phrase(ImmutableArray<string> Parts)
 {
     /// <summary>The maximum number of expansions of a phrase. Each slash multiplies them.</summary>
     private const int MaxExpansions = 2000;
@@ -32,7 +32,7 @@ internal readonly record struct Phrase(ImmutableArray<string> Parts)
     /// <summary>Returns the start index of each match in a text.</summary>
     /// <param name="text">The stems of the text.</param>
     /// <param name="reach">The maximum number of content words that a gap matches.</param>
-    public IEnumerable<int> FindIn(string[] text, int reach)
+    internal IEnumerable<int> FindIn(string[] text, int reach)
     {
         var first = Parts[0] == Stems.Gap ? Words.First() : Parts[0];
         for (var start = Array.IndexOf(text, first); start >= 0; start = Array.IndexOf(text, first, start + 1))

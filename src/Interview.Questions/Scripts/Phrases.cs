@@ -6,7 +6,7 @@ namespace Interview.Questions.Scripts;
 /// <summary>
 /// A set of phrases to detect. Any inflection matches, "a/b" matches either word, and "…" matches up to 15 words.
 /// </summary>
-internal sealed class Phrases
+public sealed class Phrases
 {
     private const int Reach = 15;
 
@@ -27,7 +27,7 @@ internal sealed class Phrases
     }
 
     /// <summary>An empty set, which matches nothing.</summary>
-    public static Phrases None { get; } = new();
+    internal static Phrases None { get; } = new();
 
     /// <summary>The phrases as they are written.</summary>
     public ImmutableArray<string> Written { get; }

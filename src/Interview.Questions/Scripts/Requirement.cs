@@ -1,4 +1,4 @@
 namespace Interview.Questions.Scripts;
 
 /// <summary>A fact about a mock's task, under a short heading such as "Peaks".</summary>
-internal sealed record Requirement(string Name, string Text);
+public sealed record Requirement(string Name, string Text);

@@ -6,7 +6,7 @@ namespace Interview.Questions.Scripts;
 /// <param name="Stage">Its stage, from 0.</param>
 /// <param name="Number">Its index in the stage, from 0.</param>
 /// <param name="Text">What a good candidate does.</param>
-internal sealed record RubricPoint(int Stage, int Number, string Text)
+public sealed record RubricPoint(int Stage, int Number, string Text)
 {
     /// <summary>The phrases that satisfy the point.</summary>
     public Phrases Heard { get; init; } = Phrases.None;
@@ -41,7 +41,7 @@ internal sealed record RubricPoint(int Stage, int Number, string Text)
 /// <param name="Ask">The objection, as a question.</param>
 /// <param name="Open">The objection's answer: what goes wrong.</param>
 /// <param name="Read">The topic to recommend.</param>
-internal sealed record RedFlag(string Text, string Ask, string Open, string Read)
+public sealed record RedFlag(string Text, string Ask, string Open, string Read)
 {
     /// <summary>The index of the deep dive that it fits, if any.</summary>
     public int? Dive { get; init; }
@@ -51,7 +51,7 @@ internal sealed record RedFlag(string Text, string Ask, string Open, string Read
 /// <param name="Ask">The first one, which doesn't give the answer away.</param>
 /// <param name="Easier">One for a candidate who is stuck; may be null.</param>
 /// <param name="Harder">One after a full answer; may be null.</param>
-internal sealed record DeepDive(string Ask, string? Easier, string? Harder)
+public sealed record DeepDive(string Ask, string? Easier, string? Harder)
 {
     /// <summary>What a good answer to the first question says, one thing each.</summary>
     public ImmutableArray<string> Checks { get; init; } = [];
@@ -71,5 +71,5 @@ internal sealed record DeepDive(string Ask, string? Easier, string? Harder)
 /// <param name="IsExact">Whether the range has no allowance for rounding.</param>
 /// <param name="Label">The label of its field, with the unit, if the file has one.</param>
 /// <param name="Working">The arithmetic that leads to it, if the file has that.</param>
-internal sealed record ExpectedNumber(
+public sealed record ExpectedNumber(
     string Of, string Unit, double From, double To, Phrases Near, bool IsExact, string? Label, string? Working);

@@ -9,7 +9,7 @@ namespace Interview.Questions.Scripts;
 /// <param name="Value">Its most likely value.</param>
 /// <param name="Written">The number as it was written.</param>
 /// <param name="After">The rest of its clause up to the next number, including its unit.</param>
-internal sealed partial record StatedNumber(double Value, string Written, string After)
+public sealed partial record StatedNumber(double Value, string Written, string After)
 {
     private const RegexOptions Options = RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture
         | RegexOptions.IgnorePatternWhitespace;
@@ -33,7 +33,7 @@ internal sealed partial record StatedNumber(double Value, string Written, string
     ];
 
     /// <summary>Whether both can mean the same value, however they're written.</summary>
-    public bool IsSame(StatedNumber other) => Readings.Any(left =>
+    internal bool IsSame(StatedNumber other) => Readings.Any(left =>
         other.Readings.Any(right => Math.Abs(left.Value - right.Value) <= left.Value * RelativeTolerance));
 
     /// <summary>Lists what a match can mean, most likely first.</summary>

@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace Interview.Questions.Scripts;
 
 /// <summary>Tokenizes and stems text.</summary>
-internal static partial class Stems
+public static partial class Stems
 {
     /// <summary>The wildcard for intervening words in a phrase.</summary>
     public const string Gap = "…";

@@ -4,12 +4,12 @@ using System.Text.RegularExpressions;
 namespace Interview.Questions.Scripts;
 
 /// <summary>A spoken or typed message, with cached tokenization.</summary>
-internal sealed partial class Utterance(string text)
+public sealed partial class Utterance(string text)
 {
     private const string Verb = "do|does|did|is|are|can|could|should|shall|will|would|may|must|has|have|am";
 
     /// <summary>The pattern for the start of a question, after filler such as "ok so".</summary>
-    public const string Opening = @"((and|so|ok|okay|also|but|or|then|well|hi|alright|um|sorry|for),? ){0,4}"
+    internal const string Opening = @"((and|so|ok|okay|also|but|or|then|well|hi|alright|um|sorry|for),? ){0,4}"
         + $@"((what|how|who|where|which|why)('?s)?|any|{Verb}|when ({Verb})) ";
 
     /// <summary>The original text.</summary>
@@ -62,7 +62,7 @@ internal sealed partial class Utterance(string text)
     private int[] ClauseStarts => field ??= FindClauseStarts();
 
     /// <summary>Returns the stems from the start of the clause up to an index.</summary>
-    public ArraySegment<string> ClauseBefore(int index)
+    internal ArraySegment<string> ClauseBefore(int index)
     {
         // Without an exact match, the search returns the complement of the next clause's index.
         var found = Array.BinarySearch(ClauseStarts, index);

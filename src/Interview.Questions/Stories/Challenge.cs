@@ -13,7 +13,7 @@ namespace Interview.Questions.Stories;
 /// <param name="FixedSettings">The settings that must have the same value as in the solution.</param>
 /// <param name="Conditions">What else must be true, in the order in which hints are given.</param>
 /// <param name="Line">Its line in the scenario's file.</param>
-internal sealed record Challenge(
+public sealed record Challenge(
     string Id,
     string Goal,
     string Lesson,
@@ -57,20 +57,20 @@ internal sealed record Challenge(
     private static decimal ParseNumber(string text) => decimal.Parse(text, CultureInfo.InvariantCulture);
 }
 
-internal delegate FactValue ChallengeValueGetter(Settings settings, ScenarioRun run, string selection);
+public delegate FactValue ChallengeValueGetter(Settings settings, ScenarioRun run, string selection);
 
 /// <summary>A requirement on a setting, a fact, an invariant, or a pair of events.</summary>
 /// <param name="GetValue">Reads the value to check.</param>
 /// <param name="Expected">What the value must be.</param>
 /// <param name="Variants">Setting changes under each of which it must also be met.</param>
 /// <param name="Hint">What the learner reads while it isn't met.</param>
-internal sealed record ChallengeCondition(
+public sealed record ChallengeCondition(
     ChallengeValueGetter GetValue,
     FactCondition Expected,
     ImmutableArray<KeyValuePair<string, string>> Variants,
     string Hint)
 {
-    public bool IsMet(Settings settings, Func<Settings, ScenarioRun> run, string selection) => Variants
+    internal bool IsMet(Settings settings, Func<Settings, ScenarioRun> run, string selection) => Variants
         .Select(change => settings.With([change]).Settings)
         .Prepend(settings)
         .All(variant => Expected.Matches(GetValue(variant, run(variant), selection)));

@@ -6,7 +6,7 @@ using System.Text.RegularExpressions;
 namespace Interview.Questions.Stories;
 
 /// <summary>Applies a story's multiword terms to the sentences of its runs. A star matches any words.</summary>
-internal sealed partial class PhraseReplacer(IEnumerable<KeyValuePair<string, string>> terms)
+public sealed partial class PhraseReplacer(IEnumerable<KeyValuePair<string, string>> terms)
 {
     private static readonly ConcurrentDictionary<string, Regex> Patterns = new(StringComparer.Ordinal);
 
@@ -15,7 +15,7 @@ internal sealed partial class PhraseReplacer(IEnumerable<KeyValuePair<string, st
     private readonly ImmutableArray<KeyValuePair<string, string>> _phrases =
         [.. terms.Where(term => term.Key.Contains(' ', StringComparison.Ordinal) && term.Value.Length > 0)];
 
-    public static PhraseReplacer None { get; } = new([]);
+    internal static PhraseReplacer None { get; } = new([]);
 
     public string Replace(string text)
     {

@@ -28,7 +28,7 @@ public sealed record ScenarioStory(
     RichText Avoid)
 {
     /// <summary>Separates a control's label from its note.</summary>
-    internal const string NoteSeparator = " | ";
+    public const string NoteSeparator = " | ";
 
     /// <summary>The display names of processes, keyed by ID, where the two differ.</summary>
     public ImmutableSortedDictionary<string, string> Names { get; init; } =
@@ -42,28 +42,28 @@ public sealed record ScenarioStory(
     public string? Steering { get; init; }
 
     /// <summary>A sentence that names what the model and its proofs exclude, or null.</summary>
-    internal string? Assumptions { get; init; }
+    public string? Assumptions { get; init; }
 
     /// <summary>The widget's labels for its main settings, in order, and for values (<c>crash=p3</c>).</summary>
-    internal ImmutableArray<KeyValuePair<string, string>> Controls { get; init; } = [];
+    public ImmutableArray<KeyValuePair<string, string>> Controls { get; init; } = [];
 
     /// <summary>What the widget calls each outcome, such as <c>holds</c>.</summary>
-    internal ImmutableSortedDictionary<string, string> Legend { get; init; } =
+    public ImmutableSortedDictionary<string, string> Legend { get; init; } =
         ImmutableSortedDictionary<string, string>.Empty;
 
-    internal ImmutableArray<Challenge> Challenges { get; init; } = [];
+    public ImmutableArray<Challenge> Challenges { get; init; } = [];
 
     /// <summary>The settings that fill in what a URL omits, as a query. They stay when the presets change.</summary>
-    internal string Defaults { get => field ?? Situations[0].Settings; init; }
+    public string Defaults { get => field ?? Situations[0].Settings; init; }
 
     /// <summary>The names of the nodes on its stage.</summary>
-    internal ImmutableArray<string> Nodes { get; init; } = [];
+    public ImmutableArray<string> Nodes { get; init; } = [];
 
     /// <summary>The ID of the question that "Check yourself" asks first, or null.</summary>
-    internal string? CheckQuestion { get; init; }
+    public string? CheckQuestion { get; init; }
 
     /// <summary>The ID of the sandbox's system that this scenario is about, or null.</summary>
-    internal string? Sandbox { get; init; }
+    public string? Sandbox { get; init; }
 }
 
 /// <summary>A prediction question that's asked before a run.</summary>
@@ -84,9 +84,9 @@ public sealed record Situation(
     public bool? IsKept => Moments.FirstOrDefault(moment => moment.IsKept is not null)?.IsKept;
 
     /// <summary>The index of the moment that decides whether the guarantee holds.</summary>
-    internal int Deciding => Moments.TakeWhile(moment => moment.IsKept is null).Count();
+    public int Deciding => Moments.TakeWhile(moment => moment.IsKept is null).Count();
 
-    internal bool HasActions => Moments.Any(moment => !moment.Actions.IsEmpty);
+    public bool HasActions => Moments.Any(moment => !moment.Actions.IsEmpty);
 }
 
 /// <summary>A group of nodes laid out in a row or a circle.</summary>
@@ -123,10 +123,10 @@ public sealed record Moment(
     } = Event;
 
     /// <summary>A word or two for its place in the player, or empty.</summary>
-    internal string Name { get; init; } = "";
+    public string Name { get; init; } = "";
 
     /// <summary>The moment's position on the diagram's timeline, or null to use its event's time.</summary>
-    internal double? At { get; init; }
+    public double? At { get; init; }
 
     /// <summary>The lazy lookup of a named event, so that a bank loads without running its scenarios.</summary>
     internal Lazy<int?> NamedEvent

@@ -40,4 +40,4 @@ internal sealed record NodesOutlined(string Name, ImmutableArray<string> Members
 /// <param name="Target">Where it points.</param>
 /// <param name="Label">The label, or empty to remove the arrow.</param>
 /// <param name="IsWrong">Whether to highlight this as an error.</param>
-internal sealed record NodePoints(string Node, string Target, string Label, bool IsWrong) : StageAction;
+public sealed record NodePoints(string Node, string Target, string Label, bool IsWrong) : StageAction;

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Questions.Stories;
 
 /// <summary>Reads what a story writes in backquotes: <c>A -> B: text</c>, <c>A: text</c>, <c>A down</c>.</summary>
-internal static class StageActionReader
+public static class StageActionReader
 {
     private const string Cut = "cut ";
     private const string Heal = "heal";

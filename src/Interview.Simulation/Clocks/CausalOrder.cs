@@ -27,7 +27,7 @@ public sealed class CausalOrder
         select new EventPair(first, second, Compare(first, second));
 
     /// <summary>Computes the happened-before relation for a script.</summary>
-    public static CausalOrder Of(EventScript script) => new(script.Stamps<ImmutableHashSet<int>>(
+    internal static CausalOrder Of(EventScript script) => new(script.Stamps<ImmutableHashSet<int>>(
         start: _ => [],
         tick: (index, past) => past.Add(index),
         receive: (index, past, senderPast) => past.Union(senderPast).Add(index)));

@@ -10,7 +10,7 @@ namespace Interview.Simulation.Clocks;
 /// Optimistic Replication", 2010.
 /// </remarks>
 [StructLayout(LayoutKind.Auto)]
-public readonly record struct Dot(int Node, long Counter) : IComparable<Dot>
+internal readonly record struct Dot(int Node, long Counter) : IComparable<Dot>
 {
     /// <summary>Whether the left dot sorts before the right, by node and then counter.</summary>
     public static bool operator <(Dot left, Dot right) => left.CompareTo(right) < 0;

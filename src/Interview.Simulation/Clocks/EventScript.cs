@@ -49,7 +49,7 @@ public sealed class EventScript
     /// The text is malformed, repeats a name, or receives a message that is never sent or can't have been sent yet. The
     /// error message starts with the one-based character position.
     /// </exception>
-    public static EventScript Parse(string text)
+    internal static EventScript Parse(string text)
     {
         var reader = new EventScriptReader(text);
         reader.Read();
@@ -67,7 +67,7 @@ public sealed class EventScript
     /// Returns a receive's timestamp, given its index, the previous timestamp, and the send's.
     /// </param>
     /// <returns>One stamp for each event, in the order of <see cref="Events"/>.</returns>
-    public ImmutableArray<T> Stamps<T>(Func<int, T> start, Func<int, T, T> tick, Func<int, T, T, T> receive)
+    internal ImmutableArray<T> Stamps<T>(Func<int, T> start, Func<int, T, T> tick, Func<int, T, T, T> receive)
     {
         var clocks = Enumerable.Range(0, Processes.Length).Select(start).ToArray();
         var stamps = new T[Events.Length];

@@ -4,7 +4,7 @@ using Interview.Simulation.Traces;
 namespace Interview.Simulation.Clocks;
 
 /// <summary>Converts event scripts to traces with the same vector clocks.</summary>
-public static class EventScriptTrace
+internal static class EventScriptTrace
 {
     /// <summary>Converts a script to a trace, with Lamport timestamps as process state.</summary>
     public static Trace Of(EventScript script)

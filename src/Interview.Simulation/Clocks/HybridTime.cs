@@ -32,13 +32,13 @@ public readonly record struct HybridTime(long Wall, int Logical) : IComparable<H
 
     /// <summary>Returns the timestamp for the next local or send event.</summary>
     /// <param name="reading">The physical clock reading.</param>
-    public HybridTime Tick(long reading) =>
+    internal HybridTime Tick(long reading) =>
         reading > Wall ? new HybridTime(reading, 0) : new HybridTime(Wall, checked(Logical + 1));
 
     /// <summary>Returns the timestamp for receiving a message, counted as one event.</summary>
     /// <param name="reading">The physical clock reading.</param>
     /// <param name="sent">The stamp that the message carries.</param>
-    public HybridTime Receive(long reading, HybridTime sent)
+    internal HybridTime Receive(long reading, HybridTime sent)
     {
         var wall = Math.Max(reading, Math.Max(Wall, sent.Wall));
         var logical = (wall == Wall, wall == sent.Wall) switch

@@ -6,7 +6,7 @@ namespace Interview.Simulation.Clocks;
 /// L. Lamport, CACM 21(7), 1978, rules IR1 and IR2, with a receive counted as its own event. The converse doesn't hold:
 /// a smaller timestamp doesn't imply causality.
 /// </remarks>
-public readonly record struct LamportClock(long Time)
+internal readonly record struct LamportClock(long Time)
 {
     /// <summary>Returns the clock after a local or send event.</summary>
     public LamportClock Tick() => new(checked(Time + 1));

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Simulation.Clocks;
 
 /// <summary>Computes Lamport, vector, and hybrid timestamps for a script's events.</summary>
-public static class ScriptClocks
+internal static class ScriptClocks
 {
     /// <summary>Returns each event's Lamport timestamp.</summary>
     public static ImmutableArray<long> Lamport(EventScript script)

@@ -7,7 +7,7 @@ namespace Interview.Simulation.Clocks;
 /// <param name="Node">The node ID. For equal times, the higher ID is later.</param>
 /// <remarks>L. Lamport, CACM 21(7), 1978, "Ordering the Events Totally".</remarks>
 [StructLayout(LayoutKind.Auto)]
-public readonly record struct Stamp(long Time, int Node) : IComparable<Stamp>
+internal readonly record struct Stamp(long Time, int Node) : IComparable<Stamp>
 {
     /// <summary>Whether the left timestamp is earlier than the right.</summary>
     public static bool operator <(Stamp left, Stamp right) => left.CompareTo(right) < 0;

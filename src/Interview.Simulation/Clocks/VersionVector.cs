@@ -11,7 +11,7 @@ namespace Interview.Simulation.Clocks;
 /// D. S. Parker et al., "Detection of Mutual Inconsistency in Distributed Systems", IEEE TSE 9(3), 1983. A missing
 /// entry counts as 0, so nodes can join and leave. Instances are immutable and compare by value.
 /// </remarks>
-public sealed record VersionVector
+internal sealed record VersionVector
 {
     [JsonConstructor]
     private VersionVector(ImmutableSortedDictionary<int, long> counts)

@@ -8,7 +8,7 @@ namespace Interview.Simulation.Clusters;
 /// <typeparam name="TState">The state of one process.</typeparam>
 /// <typeparam name="TMessage">The message type.</typeparam>
 /// <param name="system">The cluster.</param>
-public sealed class ClusterRun<TState, TMessage>(ClusterSystem<TState, TMessage> system)
+internal sealed class ClusterRun<TState, TMessage>(ClusterSystem<TState, TMessage> system)
     where TState : IEquatable<TState>
     where TMessage : IEquatable<TMessage>
 {

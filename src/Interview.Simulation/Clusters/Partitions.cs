@@ -4,7 +4,7 @@ namespace Interview.Simulation.Clusters;
 /// <remarks>
 /// Processes are numbered from 0; those from <c>processes</c> on, such as clients, are never cut off.
 /// </remarks>
-public static class Partitions
+internal static class Partitions
 {
     /// <summary>Disconnects a group of processes from the rest.</summary>
     /// <param name="processes">The number of processes; from 1 to 64.</param>

@@ -7,7 +7,7 @@ namespace Interview.Simulation.DataTypes;
 /// M. Shapiro et al., INRIA RR-7506, 2011, section 3.1.2. A replica changes its own count only; that is why the larger
 /// of two counts is always the newer.
 /// </remarks>
-public sealed record GCounter : IMergeable<GCounter>
+internal sealed record GCounter : IMergeable<GCounter>
 {
     private readonly VersionVector _counts;
 

@@ -8,7 +8,7 @@ namespace Interview.Simulation.DataTypes;
 /// updates are monotonic, so replicas that have seen the same updates converge regardless of the network.
 /// Implementations are immutable and compare by value.
 /// </remarks>
-public interface IMergeable<T>
+internal interface IMergeable<T>
     where T : IMergeable<T>
 {
     /// <summary>Returns the smallest state that includes the updates of both replicas.</summary>

@@ -9,7 +9,7 @@ namespace Interview.Simulation.DataTypes;
 /// M. Shapiro et al., INRIA RR-7506, 2011, section 3.2.1. It converges, but the write that survives is the one with the
 /// larger stamp, which is the later one only as far as the clocks agree.
 /// </remarks>
-public sealed record LwwRegister<T, TStamp>(T Value, TStamp WrittenAt) : IMergeable<LwwRegister<T, TStamp>>
+internal sealed record LwwRegister<T, TStamp>(T Value, TStamp WrittenAt) : IMergeable<LwwRegister<T, TStamp>>
     where TStamp : IComparable<TStamp>
 {
     /// <summary>Returns the register after a write, or unchanged if the write's timestamp is older.</summary>

@@ -5,7 +5,7 @@ namespace Interview.Simulation.DataTypes;
 /// M. Shapiro et al., INRIA RR-7506, 2011, section 3.1.3. It can't enforce a bound such as "never below 0": two
 /// replicas can each take the last unit.
 /// </remarks>
-public sealed record PNCounter : IMergeable<PNCounter>
+internal sealed record PNCounter : IMergeable<PNCounter>
 {
     private readonly GCounter _up;
     private readonly GCounter _down;

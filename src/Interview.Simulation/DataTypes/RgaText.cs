@@ -16,7 +16,7 @@ namespace Interview.Simulation.DataTypes;
 /// can: "ab" and "xy" may give "xayb". M. Weidner, M. Kleppmann, "The Art of the Fugue", 2023.</para> <para>Removed
 /// characters remain as tombstones, because later insertions can refer to them.</para>
 /// </remarks>
-public sealed record RgaText : IMergeable<RgaText>
+internal sealed record RgaText : IMergeable<RgaText>
 {
     /// <summary>The sentinel ID for the start of the text.</summary>
     private static readonly Stamp Start = new(0, 0);

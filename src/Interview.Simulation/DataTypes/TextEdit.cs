@@ -32,14 +32,14 @@ public readonly record struct TextEdit
     public int Site { get; }
 
     /// <summary>An edit that does nothing.</summary>
-    public static TextEdit None => default;
+    internal static TextEdit None => default;
 
     /// <summary>Creates an edit that inserts a character.</summary>
     /// <param name="index">The zero-based position of the new character.</param>
     /// <param name="character">The new character.</param>
     /// <param name="site">The site ID, which must differ between concurrent inserts.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="index"/> is negative.</exception>
-    public static TextEdit Insert(int index, char character, int site)
+    internal static TextEdit Insert(int index, char character, int site)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(index);
         return new TextEdit(TextEditKind.Insert, index, character, site);
@@ -48,7 +48,7 @@ public readonly record struct TextEdit
     /// <summary>Creates an edit that deletes a character.</summary>
     /// <param name="index">The index of the character; at least 0.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="index"/> is negative.</exception>
-    public static TextEdit Delete(int index)
+    internal static TextEdit Delete(int index)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(index);
         return new TextEdit(TextEditKind.Delete, index, default, 0);
@@ -57,7 +57,7 @@ public readonly record struct TextEdit
     /// <summary>Returns the text with this edit applied.</summary>
     /// <param name="text">The text that the edit was made for.</param>
     /// <exception cref="ArgumentOutOfRangeException">The text is too short for the index.</exception>
-    public string ApplyTo(string text)
+    internal string ApplyTo(string text)
     {
         var largest = Kind == TextEditKind.Delete ? text.Length - 1 : text.Length;
         if (Index > largest)

@@ -1,7 +1,7 @@
 namespace Interview.Simulation.Designs;
 
 /// <summary>Checks whether work with a deadline has to wait behind a backlog.</summary>
-internal static class BacklogCheck
+public static class BacklogCheck
 {
     public static IEnumerable<DesignFinding> Run(IReadOnlyList<RoutedFlow> paths)
     {

@@ -2,7 +2,7 @@ namespace Interview.Simulation.Designs;
 
 /// <summary>The load on a box in the best or the worst case, against its capacity in that case.</summary>
 /// <param name="copies">The copies of each shard that are up.</param>
-internal sealed class BoxLoad(DesignBox box, double copies, Demand[] demands, Func<LoadUnit, double> getCapacity)
+public sealed class BoxLoad(DesignBox box, double copies, Demand[] demands, Func<LoadUnit, double> getCapacity)
 {
     /// <summary>The limit that the box is closest to.</summary>
     public Limit Tightest => field ??=
@@ -54,17 +54,17 @@ internal sealed class BoxLoad(DesignBox box, double copies, Demand[] demands, Fu
         new(unit, demands.Sum(getLoad), machines, getCapacity(unit));
 }
 
-internal sealed record Limit(DesignRule Rule, IReadOnlyList<LimitTerm> Terms)
+public sealed record Limit(DesignRule Rule, IReadOnlyList<LimitTerm> Terms)
 {
     public double Utilization { get; } = Terms.Sum(term => term.Utilization);
 }
 
-internal sealed record LimitTerm(LoadUnit Unit, double Load, double Machines, double Capacity)
+public sealed record LimitTerm(LoadUnit Unit, double Load, double Machines, double Capacity)
 {
     public double Utilization => Load / (Machines * Capacity);
 }
 
-internal sealed record BoxResult(DesignBox Box, BoxLoad Best, BoxLoad Worst)
+public sealed record BoxResult(DesignBox Box, BoxLoad Best, BoxLoad Worst)
 {
     private const int SpareCopies = 1;
 

@@ -4,7 +4,7 @@ namespace Interview.Simulation.Designs;
 /// <param name="Traffic">The load as a multiple of the declared peak.</param>
 /// <param name="MachineDown">The ID of a box that has lost one machine.</param>
 /// <param name="IsZoneDown">Whether every box has lost a third of its machines, rounded up.</param>
-internal sealed record Conditions(double Traffic = 1, string? MachineDown = null, bool IsZoneDown = false)
+public sealed record Conditions(double Traffic = 1, string? MachineDown = null, bool IsZoneDown = false)
 {
     private const int Zones = 3;
 
@@ -14,7 +14,7 @@ internal sealed record Conditions(double Traffic = 1, string? MachineDown = null
         : double.PositiveInfinity;
 
     /// <summary>The share of a box's shards that still have a copy.</summary>
-    public double GetLiveShare(DesignBox box)
+    internal double GetLiveShare(DesignBox box)
     {
         if (CountCopies(box) != 0 || box.Shards is not { } shards)
         {

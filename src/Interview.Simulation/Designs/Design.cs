@@ -2,7 +2,7 @@ namespace Interview.Simulation.Designs;
 
 /// <summary>Boxes, and the path that each flow takes through them.</summary>
 /// <param name="Paths">The IDs of the boxes on each flow's path. The last is its home, which has the data.</param>
-internal sealed record Design(
+public sealed record Design(
     IReadOnlyList<DesignBox> Boxes,
     IReadOnlyList<(string From, string To)> Arrows,
     IReadOnlyDictionary<string, IReadOnlyList<string>> Paths)
@@ -23,7 +23,7 @@ internal sealed record Design(
     }
 }
 
-internal sealed record DesignBox(string Id, string Name, BoxKind Kind)
+public sealed record DesignBox(string Id, string Name, BoxKind Kind)
 {
     /// <summary>The number of shards, or null if it's managed or unknown. A service has one.</summary>
     public int? Shards { get => Kind == BoxKind.Service ? 1 : field; init; }
@@ -54,7 +54,7 @@ internal sealed record DesignBox(string Id, string Name, BoxKind Kind)
         Kind is BoxKind.Service or BoxKind.Cache or BoxKind.Database or BoxKind.Series or BoxKind.Queue;
 }
 
-internal enum BoxKind
+public enum BoxKind
 {
     Client,
     Balancer,

@@ -1,7 +1,7 @@
 namespace Interview.Simulation.Designs;
 
 /// <summary>A fault in a design, or something that couldn't be judged.</summary>
-internal sealed record DesignFinding(DesignRule Rule, DesignBox? Box = null, Flow? Flow = null)
+public sealed record DesignFinding(DesignRule Rule, DesignBox? Box = null, Flow? Flow = null)
 {
     public DesignCheck Check { get; init; }
 
@@ -16,7 +16,7 @@ internal sealed record DesignFinding(DesignRule Rule, DesignBox? Box = null, Flo
         Rule is DesignRule.Rate or DesignRule.Space or DesignRule.Connections or DesignRule.Bandwidth;
 }
 
-internal enum DesignCheck
+public enum DesignCheck
 {
     Paths,
     Peak,
@@ -24,7 +24,7 @@ internal enum DesignCheck
     Zone,
 }
 
-internal enum DesignRule
+public enum DesignRule
 {
     Rate,
     HotKey,

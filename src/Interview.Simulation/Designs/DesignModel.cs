@@ -2,7 +2,7 @@ namespace Interview.Simulation.Designs;
 
 /// <summary>Runs a design against a workload, by arithmetic. It can rule a design out, but never approves it.</summary>
 /// <remarks>A box is overloaded only if even the best case fails. Failover always works.</remarks>
-internal sealed class DesignModel(Workload workload, IReadOnlyList<Capacity> capacities, Design design)
+public sealed class DesignModel(Workload workload, IReadOnlyList<Capacity> capacities, Design design)
 {
     public Workload Workload => workload;
 
@@ -171,4 +171,4 @@ internal sealed class DesignModel(Workload workload, IReadOnlyList<Capacity> cap
 }
 
 /// <summary>The load on each box in one situation, busiest first, and what fails.</summary>
-internal sealed record DesignRun(IReadOnlyList<BoxResult> Boxes, IReadOnlyList<DesignFinding> Findings);
+public sealed record DesignRun(IReadOnlyList<BoxResult> Boxes, IReadOnlyList<DesignFinding> Findings);

@@ -1,7 +1,7 @@
 namespace Interview.Simulation.Designs;
 
 /// <summary>A flow with the boxes that it passes. Grouped boxes count as one.</summary>
-internal sealed class RoutedFlow
+public sealed class RoutedFlow
 {
     /// <summary>How many items share a request when they're batched.</summary>
     public const int BatchSize = 10;
@@ -29,7 +29,7 @@ internal sealed class RoutedFlow
 
     /// <summary>Lists the load that the flow puts on each box with machines.</summary>
     /// <remarks>At best, a queue flattens the peak of writes to their mean rate, and later boxes get batches.</remarks>
-    public IEnumerable<(DesignBox Box, Demand Demand)> ListDemands(Conditions conditions, bool isBest)
+    internal IEnumerable<(DesignBox Box, Demand Demand)> ListDemands(Conditions conditions, bool isBest)
     {
         var rate = Flow.Rate * Flow.Peak * conditions.Traffic;
         var hotKeyRate = Flow.HotKeyRate * conditions.Traffic;
@@ -73,7 +73,7 @@ internal sealed class RoutedFlow
     }
 
     /// <summary>Lists what happens to the flow at each box that has no copy left.</summary>
-    public IEnumerable<DesignFinding> ListOutages(Conditions conditions) =>
+    internal IEnumerable<DesignFinding> ListOutages(Conditions conditions) =>
         from box in Stops
         where box.HasMachines && conditions.CountCopies(box) == 0
         let rule = FindOutageRule(box)
@@ -82,7 +82,7 @@ internal sealed class RoutedFlow
 
     /// <summary>Finds what's wrong or unclear about the path itself, whatever the load.</summary>
     /// <param name="source">The path of the flow that this one reads.</param>
-    public DesignRule? FindProblem(RoutedFlow? source, bool serversForward)
+    internal DesignRule? FindProblem(RoutedFlow? source, bool serversForward)
     {
         if (Home is null)
         {
@@ -175,7 +175,7 @@ internal sealed class RoutedFlow
 }
 
 /// <summary>The load that one flow puts on one box. Rates are per second.</summary>
-internal sealed record Demand(bool IsRead, double Rate)
+public sealed record Demand(bool IsRead, double Rate)
 {
     public bool IsBatched { get; init; }
 

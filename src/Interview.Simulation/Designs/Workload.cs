@@ -3,7 +3,7 @@ namespace Interview.Simulation.Designs;
 /// <summary>What a design has to carry.</summary>
 /// <param name="Budget">The most machines that it may use.</param>
 /// <param name="Flows">The kinds of requests. The first is the main write.</param>
-internal sealed record Workload(int Budget, bool SurvivesZone, IReadOnlyList<Flow> Flows)
+public sealed record Workload(int Budget, bool SurvivesZone, IReadOnlyList<Flow> Flows)
 {
     /// <summary>The alternatives for a decision that a drawing can't show, such as push or pull.</summary>
     public IReadOnlyList<WorkloadOption> Options { get; init; } = [];
@@ -15,11 +15,11 @@ internal sealed record Workload(int Budget, bool SurvivesZone, IReadOnlyList<Flo
     }
 }
 
-internal sealed record WorkloadOption(string Id, string Name, IReadOnlyList<Flow> Flows);
+public sealed record WorkloadOption(string Id, string Name, IReadOnlyList<Flow> Flows);
 
 /// <summary>One kind of request.</summary>
 /// <param name="Rate">The mean number per second.</param>
-internal sealed record Flow(string Id, string Name, double Rate)
+public sealed record Flow(string Id, string Name, double Rate)
 {
     /// <summary>The peak rate as a multiple of the mean.</summary>
     public double Peak { get; init; } = 1;
@@ -78,15 +78,15 @@ internal sealed record Flow(string Id, string Name, double Rate)
 /// <summary>A batch that drains at a rate that someone else sets, so more machines don't help.</summary>
 /// <param name="Name">What it is, for use in a sentence, such as "a campaign".</param>
 /// <param name="Quota">The items per second that may leave.</param>
-internal sealed record Backlog(string Name, double Items, double Quota)
+public sealed record Backlog(string Name, double Items, double Quota)
 {
     public double Seconds => Items / Quota;
 }
 
 /// <summary>What one machine of a kind can take.</summary>
-internal sealed record Capacity(BoxKind Kind, LoadUnit Unit, Bounds<double> Range);
+public sealed record Capacity(BoxKind Kind, LoadUnit Unit, Bounds<double> Range);
 
-internal enum LoadUnit
+public enum LoadUnit
 {
     Read,
     Write,
@@ -101,7 +101,7 @@ internal enum LoadUnit
 }
 
 /// <summary>A value under the most and the least favorable assumptions.</summary>
-internal sealed record Bounds<T>(T Best, T Worst)
+public sealed record Bounds<T>(T Best, T Worst)
 {
-    public T Get(bool isBest) => isBest ? Best : Worst;
+    internal T Get(bool isBest) => isBest ? Best : Worst;
 }

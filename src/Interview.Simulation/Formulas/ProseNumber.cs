@@ -3,7 +3,7 @@ using System.Globalization;
 namespace Interview.Simulation.Formulas;
 
 /// <summary>Culture-invariant number formatting for prose: <c>300,000</c>, <c>26.4%</c>.</summary>
-internal static class ProseNumber
+public static class ProseNumber
 {
     private const int MaxDecimals = 10;
 
@@ -11,17 +11,18 @@ internal static class ProseNumber
     private const double Tolerance = 1e-10;
 
     /// <summary>Formats a count with thousands separators.</summary>
-    public static string Of(long count) => count.ToString("#,0", CultureInfo.InvariantCulture);
+    internal static string Of(long count) => count.ToString("#,0", CultureInfo.InvariantCulture);
 
     /// <summary>Formats a number with thousands separators and at most the given decimal places.</summary>
-    public static string Of(double number, int digits) => number.ToString(Format(digits), CultureInfo.InvariantCulture);
+    internal static string Of(double number, int digits) =>
+        number.ToString(Format(digits), CultureInfo.InvariantCulture);
 
     /// <summary>Formats a number with thousands separators and at most the given decimal places.</summary>
-    public static string Of(decimal number, int digits) =>
+    internal static string Of(decimal number, int digits) =>
         number.ToString(Format(digits), CultureInfo.InvariantCulture);
 
     /// <summary>Formats a fraction such as 0.264 as <c>26.4%</c>, with at most the given decimal places.</summary>
-    public static string Percent(double share, int digits) => $"{Of(100 * share, digits)}%";
+    internal static string Percent(double share, int digits) => $"{Of(100 * share, digits)}%";
 
     /// <summary>
     /// Formats a number with one decimal place (<c>18.4</c>), or more if needed to show two significant digits or to
@@ -53,7 +54,7 @@ internal static class ProseNumber
     /// <summary>Formats a fraction as a percentage, without rounding it to 100% or onto the limit.</summary>
     /// <param name="share">The share, from 0 to 1.</param>
     /// <param name="limit">The share that it is compared with.</param>
-    public static string RoundedPercent(double share, double limit) => $"{Rounded(100 * share, 100 * limit, 100)}%";
+    internal static string RoundedPercent(double share, double limit) => $"{Rounded(100 * share, 100 * limit, 100)}%";
 
     /// <summary>Formats a count with a singular or plural noun: <c>1 phone</c>, <c>2,500 phones</c>.</summary>
     public static string Count(long count, string singular, string? plural = null) =>
@@ -68,7 +69,7 @@ internal static class ProseNumber
     private static string Format(int digits) => $"#,0.{new string('#', digits)}";
 
     /// <summary>Says how often, such as "twice" or "3 times".</summary>
-    public static string Times(long count) => count switch
+    internal static string Times(long count) => count switch
     {
         1 => "once",
         2 => "twice",

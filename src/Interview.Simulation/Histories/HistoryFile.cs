@@ -26,7 +26,7 @@ public sealed partial record HistoryFile(
     private TimeNotation Notation { get; init; }
 
     /// <summary>The format's term for a numbered client.</summary>
-    internal string ClientWord { get; private init; } = "client";
+    public string ClientWord { get; private init; } = "client";
 
     /// <summary>Parses a history, detecting its format.</summary>
     /// <param name="text">The whole text.</param>

@@ -20,7 +20,7 @@ public enum ObjectKind
 }
 
 /// <summary>Infers the data type of a history's objects from its requests.</summary>
-public static class ObjectKinds
+internal static class ObjectKinds
 {
     /// <summary>Infers the data type of a history's objects, defaulting to a register if it has only reads.</summary>
     /// <param name="history">The operations.</param>

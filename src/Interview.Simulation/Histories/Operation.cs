@@ -57,7 +57,7 @@ public enum OperationEnd
 }
 
 /// <summary>Creates operations for a history.</summary>
-public static class Operation
+internal static class Operation
 {
     /// <summary>Creates an operation that completed with a result.</summary>
     /// <param name="client">The name of the calling client.</param>

@@ -25,10 +25,10 @@ public interface INarrated<TState, TAction>
 public sealed record DisabledAction(string Name, string Reason)
 {
     /// <summary>The lane of the process that the action is about, or null if there is none.</summary>
-    internal int? Lane { get; init; }
+    public int? Lane { get; init; }
 
     /// <summary>The kind of fault that the action would be, or else <see cref="TraceEventKind.Local"/>.</summary>
-    internal TraceEventKind Kind { get; init; }
+    public TraceEventKind Kind { get; init; }
 }
 
 /// <summary>Writes the trace of one run, step by step.</summary>

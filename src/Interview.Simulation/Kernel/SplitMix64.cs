@@ -5,7 +5,7 @@ namespace Interview.Simulation.Kernel;
 /// G. Steele, D. Lea, C. Flood, "Fast Splittable Pseudorandom Number Generators", OOPSLA 2014, section 3.
 /// Neighboring seeds give unrelated outputs, so seeds may be counted 0, 1, 2.
 /// </remarks>
-public sealed class SplitMix64
+internal sealed class SplitMix64
 {
     private const ulong GoldenGamma = 0x9E3779B97F4A7C15;
 

@@ -7,7 +7,7 @@ namespace Interview.Simulation.Programs;
 /// <param name="Committed">The IDs of the committed rows, in commit order.</param>
 /// <param name="LastId">The last ID that was assigned. A rollback doesn't reuse it.</param>
 /// <param name="Clients">The state of each thread.</param>
-internal sealed record BrokerState(Sequence<long> Committed, long LastId, Sequence<QueueClient> Clients)
+public sealed record BrokerState(Sequence<long> Committed, long LastId, Sequence<QueueClient> Clients)
 {
     /// <summary>The values that a program with a queue can use in its invariant.</summary>
     public static readonly ImmutableArray<string> Metrics = ["published", "duplicates", "reordered"];
@@ -18,7 +18,7 @@ internal sealed record BrokerState(Sequence<long> Committed, long LastId, Sequen
     public static BrokerState Create(int events, int threads) => new(
         [.. Enumerable.Range(1, events).Select(id => (long)id)], events, Sequence.Repeat(threads, new QueueClient()));
 
-    public long GetMetric(string name)
+    internal long GetMetric(string name)
     {
         var distinct = Published.Distinct().ToList();
         return name switch
@@ -30,7 +30,7 @@ internal sealed record BrokerState(Sequence<long> Committed, long LastId, Sequen
     }
 
     /// <summary>Returns the next state, and the IDs of the events that the statement affects.</summary>
-    public (BrokerState Queue, Sequence<long> Ids) Execute(int thread, QueueStatement statement)
+    internal (BrokerState Queue, Sequence<long> Ids) Execute(int thread, QueueStatement statement)
     {
         var client = Clients[thread];
         switch (statement)
@@ -53,19 +53,19 @@ internal sealed record BrokerState(Sequence<long> Committed, long LastId, Sequen
         }
     }
 
-    public BrokerState Commit(int thread) => RollBack(thread) with
+    internal BrokerState Commit(int thread) => RollBack(thread) with
     {
         Committed = [.. Committed.Concat(Clients[thread].Inserted).Except(Clients[thread].Deleted)],
     };
 
-    public BrokerState RollBack(int thread) =>
+    internal BrokerState RollBack(int thread) =>
         With(thread, Clients[thread] with { Inserted = [], Locked = [], Deleted = [] });
 
     /// <summary>A relay records its position before its next poll, so a restart repeats only the last batch.</summary>
-    public BrokerState Restart(int thread) =>
+    internal BrokerState Restart(int thread) =>
         With(thread, new QueueClient { Polled = [.. Clients[thread].Polled.Except(Clients[thread].Batch)] });
 
-    public void AddTo(Fingerprint digest)
+    internal void AddTo(Fingerprint digest)
     {
         digest.Add(Committed).Add(LastId).Add(Published);
         foreach (var client in Clients)
@@ -97,7 +97,7 @@ internal sealed record BrokerState(Sequence<long> Committed, long LastId, Sequen
 }
 
 /// <summary>The events that a thread's open transaction has touched, and those in its memory.</summary>
-internal sealed record QueueClient
+public sealed record QueueClient
 {
     public Sequence<long> Inserted { get; init; }
 

@@ -74,13 +74,13 @@ public sealed class ConcurrentProgram
     /// <summary>For each thread the names of its locals, in the order in which they are first set.</summary>
     public ImmutableArray<ImmutableArray<string>> Locals { get; }
 
-    internal ProgramLabels Labels { get; }
+    public ProgramLabels Labels { get; }
 
     /// <summary>The program's text, if it can't be printed in the short notation.</summary>
     internal string? Source { get; init; }
 
     /// <summary>Whether it has SQL or Redis commands as a server takes them.</summary>
-    internal bool IsTyped => Statements.Any(statement => statement.Line > 0);
+    public bool IsTyped => Statements.Any(statement => statement.Line > 0);
 
     /// <summary>Whether it has a promise, if only <c>no errors</c>.</summary>
     internal bool HasPromise { get; init; } = true;
@@ -93,16 +93,16 @@ public sealed class ConcurrentProgram
 
     internal Sequence<long> InitialCounters { get; init; }
 
-    internal IEnumerable<Statement> Statements =>
+    public IEnumerable<Statement> Statements =>
         Threads.SelectMany(thread => thread.Steps).SelectMany(step => step.Statements);
 
-    internal SharedVariable? Queue => Variables.FirstOrDefault(variable => variable.Storage == Storage.Queue);
+    public SharedVariable? Queue => Variables.FirstOrDefault(variable => variable.Storage == Storage.Queue);
 
     /// <summary>Whether the rows are in MySQL instead of PostgreSQL.</summary>
     internal bool IsMySql { get; }
 
     /// <summary>Lists a table's rows in the order of their primary key.</summary>
-    internal IEnumerable<SharedVariable> ListRows(string table) => Variables
+    public IEnumerable<SharedVariable> ListRows(string table) => Variables
         .Where(variable => variable.Storage == Storage.Row && variable.Table == table)
         .OrderBy(variable => variable.Name, StringComparer.Ordinal);
 
@@ -116,7 +116,7 @@ public sealed class ConcurrentProgram
     internal int GetTableMask(int row) => GetMask(variable => variable.Table == Variables[row].Table);
 
     /// <summary>Whether an invariant or a message can refer to a name.</summary>
-    internal bool HasValue(string name)
+    public bool HasValue(string name)
     {
         var isVariable = Variable(name) >= 0 && name != Queue?.Name;
         var isCounter = Counters.Contains(name, StringComparer.Ordinal);
@@ -124,11 +124,11 @@ public sealed class ConcurrentProgram
         return isVariable || isCounter || isQueueMetric;
     }
 
-    internal bool HasEnded(ProgramState state, int thread) =>
+    public bool HasEnded(ProgramState state, int thread) =>
         state.Threads[thread].End != ThreadEnd.None || state.Threads[thread].Next >= Threads[thread].Steps.Length;
 
     /// <summary>Gets a value that a thread reads without a query: one of its locals, or else a counter.</summary>
-    internal long GetLocal(ProgramState state, int thread, string name)
+    public long GetLocal(ProgramState state, int thread, string name)
     {
         var local = Locals[thread].IndexOf(name);
         return local >= 0 ? state.Threads[thread].Locals[local] : state.Counters[Counters.IndexOf(name)];
@@ -136,7 +136,7 @@ public sealed class ConcurrentProgram
 
     internal int FindThread(string name) => Threads.Select(thread => thread.Name).ToList().IndexOf(name);
 
-    internal int Variable(string name)
+    public int Variable(string name)
     {
         for (var i = 0; i < Variables.Length; i++)
         {
@@ -172,7 +172,7 @@ public sealed record SharedVariable(string Name, long Initial)
 {
     internal const string DefaultTable = "vars";
 
-    internal Storage Storage { get; init; }
+    public Storage Storage { get; init; }
 
     internal string Table { get; init; } = DefaultTable;
 

@@ -7,9 +7,9 @@ namespace Interview.Simulation.Programs;
 public sealed record Condition(Expression Left, Comparison Sign, Expression Right)
 {
     /// <summary>The condition after <c>or</c>, in a promise.</summary>
-    internal Condition? Alternative { get; init; }
+    public Condition? Alternative { get; init; }
 
-    internal IEnumerable<string> Names => Left.Names.Concat(Right.Names).Concat(Alternative?.Names ?? []);
+    public IEnumerable<string> Names => Left.Names.Concat(Right.Names).Concat(Alternative?.Names ?? []);
 
     internal NullHandling Nulls { get; init; }
 
@@ -33,7 +33,7 @@ public sealed record Condition(Expression Left, Comparison Sign, Expression Righ
         Alternative = Alternative?.DistinguishNull(canBeNull),
     };
 
-    internal bool Holds(Func<string, long> valueOf)
+    public bool Holds(Func<string, long> valueOf)
     {
         if (Alternative?.Holds(valueOf) == true)
         {

@@ -6,7 +6,7 @@ namespace Interview.Simulation.Programs;
 /// <summary>The data of the trace event in which a program's step runs, blocks, or is rolled back.</summary>
 /// <param name="Thread">The name of the thread.</param>
 /// <param name="Kind">What happens to the step.</param>
-internal sealed record ExecutedStep(string Thread, HappeningKind Kind)
+public sealed record ExecutedStep(string Thread, HappeningKind Kind)
 {
     /// <summary>The shared variables that the step read, with their values.</summary>
     public ImmutableArray<StateChange> Reads { get; init; } = [];

@@ -8,14 +8,14 @@ public abstract record Expression
     {
     }
 
-    internal abstract IEnumerable<string> Names { get; }
+    public abstract IEnumerable<string> Names { get; }
 
     internal abstract int Terms { get; }
 
-    internal abstract long Evaluate(Func<string, long> valueOf);
+    public abstract long Evaluate(Func<string, long> valueOf);
 
     /// <summary>Evaluates it as SQL does, where anything that involves NULL is NULL.</summary>
-    internal long EvaluateAsSql(Func<string, long> valueOf)
+    public long EvaluateAsSql(Func<string, long> valueOf)
     {
         var isNull = this is Literal { IsNull: true } || Names.Any(name => valueOf(name) == TextValues.Null);
         return isNull ? TextValues.Null : Evaluate(valueOf);
@@ -83,7 +83,7 @@ public abstract record Term : Expression
 
 /// <summary>An integer literal.</summary>
 /// <param name="Number">The number, from -1,000,000 to 1,000,000.</param>
-public sealed record Literal(long Number) : Term
+internal sealed record Literal(long Number) : Term
 {
     /// <summary>The text that the number stands for, if any. See <see cref="TextValues"/>.</summary>
     internal string? Text { get; init; }
@@ -93,18 +93,18 @@ public sealed record Literal(long Number) : Term
 
     internal long StoredValue => IsNull ? TextValues.Null : Number;
 
-    internal override IEnumerable<string> Names => [];
+    public override IEnumerable<string> Names => [];
 
-    internal override long Evaluate(Func<string, long> valueOf) => Number;
+    public override long Evaluate(Func<string, long> valueOf) => Number;
 }
 
 /// <summary>The value of a local, a shared variable or a counter.</summary>
 /// <param name="Name">The variable's name.</param>
 public sealed record Named(string Name) : Term
 {
-    internal override IEnumerable<string> Names => [Name];
+    public override IEnumerable<string> Names => [Name];
 
-    internal override long Evaluate(Func<string, long> valueOf) => TextValues.ZeroIfNull(valueOf(Name));
+    public override long Evaluate(Func<string, long> valueOf) => TextValues.ZeroIfNull(valueOf(Name));
 }
 
 /// <summary>An addition expression.</summary>
@@ -112,11 +112,11 @@ public sealed record Named(string Name) : Term
 /// <param name="Right">The right operand.</param>
 public sealed record Sum(Expression Left, Term Right) : Expression
 {
-    internal override IEnumerable<string> Names => Left.Names.Concat(Right.Names);
+    public override IEnumerable<string> Names => Left.Names.Concat(Right.Names);
 
     internal override int Terms => Left.Terms + 1;
 
-    internal override long Evaluate(Func<string, long> valueOf) =>
+    public override long Evaluate(Func<string, long> valueOf) =>
         unchecked(Left.Evaluate(valueOf) + Right.Evaluate(valueOf));
 }
 
@@ -125,10 +125,10 @@ public sealed record Sum(Expression Left, Term Right) : Expression
 /// <param name="Right">The right operand.</param>
 public sealed record Difference(Expression Left, Term Right) : Expression
 {
-    internal override IEnumerable<string> Names => Left.Names.Concat(Right.Names);
+    public override IEnumerable<string> Names => Left.Names.Concat(Right.Names);
 
     internal override int Terms => Left.Terms + 1;
 
-    internal override long Evaluate(Func<string, long> valueOf) =>
+    public override long Evaluate(Func<string, long> valueOf) =>
         unchecked(Left.Evaluate(valueOf) - Right.Evaluate(valueOf));
 }

@@ -10,7 +10,7 @@ namespace Interview.Simulation.Programs;
 public sealed record Happening(
     int Thread, int Step, HappeningKind Kind, string Text, ProgramState Before, ProgramState After)
 {
-    internal Sequence<ExecutedStatement> Statements { get; init; }
+    public Sequence<ExecutedStatement> Statements { get; init; }
 
     /// <summary>The index of the thread that a blocked step waits for, or null.</summary>
     internal int? Holder { get; init; }

@@ -4,7 +4,7 @@ using System.Numerics;
 namespace Interview.Simulation.Programs;
 
 /// <summary>Counts thread interleavings with a closed-form formula.</summary>
-public static class Interleavings
+internal static class Interleavings
 {
     /// <summary>Returns the number of interleavings of n threads with k steps each: (nk)! / (k!)^n.</summary>
     /// <param name="threads">The number of threads (n); from 1 to 100.</param>

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Simulation.Programs;
 
 /// <summary>How the race widget words a program. In a message, <c>{x}</c> stands for the final value of x.</summary>
-internal sealed record ProgramLabels
+public sealed record ProgramLabels
 {
     /// <summary>The display name of each thread that has one.</summary>
     public ImmutableDictionary<string, string> Threads { get; init; } = [];
@@ -29,4 +29,4 @@ internal sealed record ProgramLabels
     public string Example { get; init; } = "";
 }
 
-internal sealed record ProgramMessage(string Text, Condition? When);
+public sealed record ProgramMessage(string Text, Condition? When);

@@ -3,18 +3,18 @@ using System.Collections.Immutable;
 namespace Interview.Simulation.Programs;
 
 /// <summary>Validates the program rules that types can't express: size limits and declared names.</summary>
-internal static class ProgramRules
+public static class ProgramRules
 {
-    public const int MinThreads = 2;
-    public const int MaxThreads = 4;
-    public const int MaxSteps = 8;
-    public const int MaxStatements = 8;
-    public const int MaxDeclarations = 12;
-    public const int MaxRetries = 10;
-    public const int MaxTerms = 8;
-    public const int MaxNameLength = 24;
-    public const long MaxLiteral = 1_000_000;
-    public const string TextInArithmetic = "A text can't be added or subtracted.";
+    internal const int MinThreads = 2;
+    internal const int MaxThreads = 4;
+    internal const int MaxSteps = 8;
+    internal const int MaxStatements = 8;
+    internal const int MaxDeclarations = 12;
+    internal const int MaxRetries = 10;
+    internal const int MaxTerms = 8;
+    internal const int MaxNameLength = 24;
+    internal const long MaxLiteral = 1_000_000;
+    internal const string TextInArithmetic = "A text can't be added or subtracted.";
 
     /// <summary>The thread index of a <see cref="ProgramPlace"/> that is outside every thread.</summary>
     private const int NoThread = -1;
@@ -22,9 +22,9 @@ internal static class ProgramRules
     private static readonly ImmutableArray<string> Reserved =
         ["and", "compare", "crash", "for", "from", "once", "or", "promise", "thread", "to", "when"];
 
-    public static ProgramFault? FirstFault(ConcurrentProgram program) => Faults(program).FirstOrDefault();
+    internal static ProgramFault? FirstFault(ConcurrentProgram program) => Faults(program).FirstOrDefault();
 
-    public static ImmutableArray<string> LocalsOf(ThreadProgram thread) =>
+    internal static ImmutableArray<string> LocalsOf(ThreadProgram thread) =>
     [
         .. thread.Steps.SelectMany(step => step.Statements)
             .SelectMany(statement => new[] { statement.Target, statement.SetsRowCount ? LocalNames.RowCount : null })
@@ -189,7 +189,7 @@ internal static class ProgramRules
         }
     }
 
-    public static string? ExpressionFault(Expression expression) => expression switch
+    internal static string? ExpressionFault(Expression expression) => expression switch
     {
         { Terms: > MaxTerms } => $"An expression can have at most {MaxTerms} terms, not {expression.Terms}.",
         Sum sum when IsText(sum.Left) || IsText(sum.Right) => TextInArithmetic,
@@ -200,9 +200,9 @@ internal static class ProgramRules
         _ => null,
     };
 
-    public static bool IsTooLarge(long number) => number is < -MaxLiteral or > MaxLiteral;
+    internal static bool IsTooLarge(long number) => number is < -MaxLiteral or > MaxLiteral;
 
-    public static string InvalidNameMessage(string text) =>
+    internal static string InvalidNameMessage(string text) =>
         $"\"{text}\" isn't a valid name. Start with a letter, use up to {MaxNameLength} letters, digits, and "
         + "underscores, and avoid keywords.";
 

@@ -8,7 +8,7 @@ namespace Interview.Simulation.Programs;
 /// <param name="Choices">Each turn's index among the enabled turns, as stored in links.</param>
 /// <param name="Last">The final state.</param>
 /// <param name="Trace">The run's trace.</param>
-public sealed record ProgramRun(
+internal sealed record ProgramRun(
     ImmutableArray<Turn> Turns, ImmutableArray<ushort> Choices, ProgramState Last, Trace Trace)
 {
     /// <summary>Runs a program with a given schedule.</summary>

@@ -11,9 +11,9 @@ public sealed record ProgramState(
     Sequence<long> Values, Sequence<long> Counters, Sequence<ThreadState> Threads, Sequence<int> Queue)
 {
     /// <summary>The remaining seconds of each variable that's a Redis key. Empty if there are no keys.</summary>
-    internal Sequence<long> Ttls { get; init; }
+    public Sequence<long> Ttls { get; init; }
 
-    internal BrokerState? Events { get; init; }
+    public BrokerState? Events { get; init; }
 
     internal ProgramState With(int thread, ThreadState state) => this with { Threads = Threads.With(thread, state) };
 
@@ -59,7 +59,7 @@ public sealed record ThreadState(int Given, int Next, int Statement, Sequence<lo
     internal bool HasConflict { get; init; }
 
     /// <summary>The mutexes that it holds, as bits.</summary>
-    internal int Held { get; init; }
+    public int Held { get; init; }
 
     /// <summary>The threads that must end before it may start again, as bits.</summary>
     internal int After { get; init; }
@@ -72,7 +72,7 @@ public sealed record ThreadState(int Given, int Next, int Statement, Sequence<lo
 
     internal TransactionState? Transaction { get; init; }
 
-    internal TransactionState? Open => Transaction is { IsOpen: true } open ? open : null;
+    public TransactionState? Open => Transaction is { IsOpen: true } open ? open : null;
 
     internal void AddTo(Fingerprint digest)
     {
@@ -119,7 +119,7 @@ public enum ThreadEnd
 
 /// <summary>A transaction's state, retained after a serializable commit for conflict detection.</summary>
 /// <param name="Level">Its isolation level.</param>
-internal sealed record TransactionState(IsolationLevel Level)
+public sealed record TransactionState(IsolationLevel Level)
 {
     public bool IsOpen { get; init; } = true;
 
@@ -162,7 +162,7 @@ internal sealed record TransactionState(IsolationLevel Level)
     /// <summary>The number of serializable transactions that committed before this one.</summary>
     public int Rank { get; init; }
 
-    public void AddTo(Fingerprint digest)
+    internal void AddTo(Fingerprint digest)
     {
         digest.Add((int)Level).Add(IsOpen ? 1 : 0).Add(HasSnapshot ? 1 : 0).Add(Snapshot).Add(Changed).Add(Locked)
             .Add(Written).Add(Pending).Add(Reads).Add(Concurrent).Add(Overtaken).Add(Rank);

@@ -55,7 +55,7 @@ public sealed class ProgramSystem
     /// Whether a deadlock on rows aborts a transaction, as in a real database. Any other deadlock then fails the run.
     /// When executions are counted, there's no waiting statement to abort, so every deadlock fails the run.
     /// </summary>
-    internal bool AbortsDeadlocks { get; init; }
+    public bool AbortsDeadlocks { get; init; }
 
     /// <summary>Customizes the store's replies. A null function or result selects the default text.</summary>
     internal Func<Happening, ThreadReply?>? Replies { get; init; }
@@ -212,11 +212,11 @@ public sealed class ProgramSystem
         new(name, PropertyKind.Always, state => !IsLast(state) || holds(state));
 
     /// <summary>Whether a final state violates the postcondition, which by default is that all threads end.</summary>
-    internal bool IsBroken(ProgramState state) =>
+    public bool IsBroken(ProgramState state) =>
         IsLast(state) && (Hangs(state) || !KeepsPromise(state) || !AlsoKeeps(state));
 
     /// <summary>Like <see cref="ValueOf"/>, but a missing value is <see cref="TextValues.Null"/>.</summary>
-    internal long GetValueOrNull(ProgramState state, string name)
+    public long GetValueOrNull(ProgramState state, string name)
     {
         var variable = Program.Variable(name);
         if (variable < 0)

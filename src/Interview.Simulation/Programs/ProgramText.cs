@@ -114,9 +114,9 @@ public static class ProgramText
 
     internal static string Format(ProgramStep step) => string.Join("; ", step.Statements.Select(Print));
 
-    internal static string Format(ImmutableArray<Condition> promise) => string.Join(" and ", promise.Select(Format));
+    public static string Format(ImmutableArray<Condition> promise) => string.Join(" and ", promise.Select(Format));
 
-    internal static string Format(Condition condition)
+    public static string Format(Condition condition)
     {
         var text = $"{Format(condition.Left)} {FormatSign(condition)} {Format(condition.Right)}";
         if (condition.Alternative is { } alternative)
@@ -142,7 +142,7 @@ public static class ProgramText
         return Format(condition.Sign);
     }
 
-    internal static string Format(Expression expression) => expression switch
+    public static string Format(Expression expression) => expression switch
     {
         Literal { IsNull: true } => "NULL",
         Literal { Text: { } text } => $"'{text}'",

@@ -1,24 +1,24 @@
 namespace Interview.Simulation.Programs;
 
 /// <summary>A statement on the program's queue: a PostgreSQL table of events, used at Read Committed.</summary>
-internal abstract record QueueStatement : Statement;
+public abstract record QueueStatement : Statement;
 
 /// <summary><c>append</c>: inserts an event. It gets its ID now, but is visible only after the commit.</summary>
-internal sealed record AppendEvent : QueueStatement;
+public sealed record AppendEvent : QueueStatement;
 
 /// <summary><c>claim 1</c>: locks the oldest events that aren't locked. They become the thread's batch.</summary>
-internal sealed record ClaimEvents(long Limit) : QueueStatement;
+public sealed record ClaimEvents(long Limit) : QueueStatement;
 
 /// <summary><c>poll by id</c>: reads the events after those that the thread last read, as its batch.</summary>
-internal sealed record PollEvents(PollMode Mode) : QueueStatement;
+public sealed record PollEvents(PollMode Mode) : QueueStatement;
 
 /// <summary><c>publish</c>: sends the batch to the broker.</summary>
-internal sealed record PublishEvents : QueueStatement;
+public sealed record PublishEvents : QueueStatement;
 
 /// <summary><c>delete</c>: deletes the claimed batch from the table.</summary>
 internal sealed record DeleteEvents : QueueStatement;
 
-internal enum PollMode
+public enum PollMode
 {
     /// <summary>Reads every higher ID.</summary>
     Id,

@@ -1,16 +1,16 @@
 namespace Interview.Simulation.Programs;
 
 /// <summary>Runs Redis commands.</summary>
-internal static class RedisKeys
+public static class RedisKeys
 {
     /// <summary>What the TTL command returns for a missing key.</summary>
     public const long Missing = -2;
 
     /// <summary>What the TTL command returns for a key that never expires.</summary>
-    public const long NoExpiry = -1;
+    internal const long NoExpiry = -1;
 
     /// <summary>Returns the next state and the reply, which is empty for nil, and 1 for OK.</summary>
-    public static (ProgramState State, Sequence<long> Reply) Execute(
+    internal static (ProgramState State, Sequence<long> Reply) Execute(
         ProgramState state, int key, KeyStatement statement, Func<string, long> locals)
     {
         var value = state.Values[key];
@@ -27,7 +27,7 @@ internal static class RedisKeys
         };
     }
 
-    public static ProgramState AdvanceTime(ProgramState state, long seconds)
+    internal static ProgramState AdvanceTime(ProgramState state, long seconds)
     {
         foreach (var (key, ttl) in state.Ttls.Index().Where(entry => entry.Item > 0))
         {

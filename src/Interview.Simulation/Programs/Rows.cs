@@ -1,7 +1,7 @@
 namespace Interview.Simulation.Programs;
 
 /// <summary>Treats shared variables as database rows, with visibility rules and row locks.</summary>
-internal static class Rows
+public static class Rows
 {
     /// <summary>The other thread whose open transaction has locked a row, or null.</summary>
     public static int? Holder(ProgramState state, int thread, int row)
@@ -18,7 +18,7 @@ internal static class Rows
     }
 
     /// <summary>Takes an open transaction's snapshot if it needs one and has none yet.</summary>
-    public static ProgramState EnsureSnapshot(ProgramState state, int thread)
+    internal static ProgramState EnsureSnapshot(ProgramState state, int thread)
     {
         var threadState = state.Threads[thread];
         var open = threadState.Open;
@@ -32,7 +32,7 @@ internal static class Rows
     }
 
     /// <summary>Returns the value that a non-locking read sees.</summary>
-    public static long Visible(ProgramState state, int thread, int row) => state.Threads[thread].Open switch
+    internal static long Visible(ProgramState state, int thread, int row) => state.Threads[thread].Open switch
     {
         { } open when Has(open.Written, row) => open.Pending[row],
         { HasSnapshot: true } open => open.Snapshot[row],
@@ -44,13 +44,13 @@ internal static class Rows
         state.Threads[thread].Open is { } open && Has(open.Written, row) ? open.Pending[row] : state.Values[row];
 
     /// <summary>Whether writing a row must fail because it changed after the transaction's snapshot.</summary>
-    public static bool HasWriteConflict(ProgramState state, int thread, int row) =>
+    internal static bool HasWriteConflict(ProgramState state, int thread, int row) =>
         state.Threads[thread].Open is { Level: IsolationLevel.Snapshot or IsolationLevel.Serializable } open
         && Has(open.Changed, row);
 
     /// <summary>Locks an available row until the transaction ends. Does nothing outside a transaction.</summary>
     /// <param name="columns">The row's variables, as bits.</param>
-    public static ProgramState Lock(ProgramState state, int thread, int columns)
+    internal static ProgramState Lock(ProgramState state, int thread, int columns)
     {
         var threadState = state.Threads[thread];
         if (threadState.Open is not { } open)
@@ -64,7 +64,7 @@ internal static class Rows
     /// <summary>Writes a row that no other thread has locked.</summary>
     /// <param name="row">The variable that changes.</param>
     /// <param name="columns">All of the row's variables, as bits. The others keep their newest values.</param>
-    public static ProgramState Put(ProgramState state, int thread, int row, int columns, long value)
+    internal static ProgramState Put(ProgramState state, int thread, int row, int columns, long value)
     {
         var threadState = state.Threads[thread];
         if (threadState.Open is not { } open)
@@ -100,7 +100,7 @@ internal static class Rows
     }
 
     /// <summary>Makes the writes of a transaction visible and ends it.</summary>
-    public static ProgramState Commit(ProgramState state, int thread)
+    internal static ProgramState Commit(ProgramState state, int thread)
     {
         var threadState = state.Threads[thread];
         var open = threadState.Open!;
@@ -120,7 +120,7 @@ internal static class Rows
     }
 
     /// <summary>Rolls back a thread's transaction and removes it from conflict tracking.</summary>
-    public static ProgramState RollBack(ProgramState state, int thread)
+    internal static ProgramState RollBack(ProgramState state, int thread)
     {
         if (state.Threads[thread].Open is null)
         {

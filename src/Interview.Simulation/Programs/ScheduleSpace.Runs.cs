@@ -115,7 +115,7 @@ public sealed partial class ScheduleSpace
     internal IEnumerable<Sequence<int>> ListRuns() => ListRuns(Root, []);
 
     /// <summary>Finds a run to one of the given final states, in which the threads take turns where they can.</summary>
-    internal Sequence<int> FindRun(IReadOnlySet<ProgramState> endings)
+    public Sequence<int> FindRun(IReadOnlySet<ProgramState> endings)
     {
         var canReach = new bool[_nodes.Length];
         foreach (var (index, node) in _nodes.Index())

@@ -42,7 +42,7 @@ public sealed partial class ScheduleSpace
     public int States => _nodes.Length;
 
     /// <summary>The final states, each with the number of runs that end in it.</summary>
-    internal IEnumerable<(ProgramState State, BigInteger Runs)> Endings =>
+    public IEnumerable<(ProgramState State, BigInteger Runs)> Endings =>
         _nodes.Zip(_pathCounts).Where(pair => pair.First.IsLast).Select(pair => (pair.First.State, pair.Second));
 
     /// <summary>All states, with the initial one last.</summary>

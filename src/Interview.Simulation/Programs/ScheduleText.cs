@@ -1,7 +1,7 @@
 namespace Interview.Simulation.Programs;
 
 /// <summary>Formats schedules as sequences of thread names, such as <c>ABAB</c>.</summary>
-public static class ScheduleText
+internal static class ScheduleText
 {
     /// <summary>Formats a schedule as thread names, separated by spaces unless all are single letters.</summary>
     /// <param name="program">The program whose threads it names.</param>

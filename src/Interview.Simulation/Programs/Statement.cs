@@ -14,18 +14,18 @@ public abstract record Statement
     }
 
     /// <summary>Replaces the race widget's description of the result.</summary>
-    internal string? Label { get; init; }
+    public string? Label { get; init; }
 
     /// <summary>Replaces that description when a check fails.</summary>
-    internal string? FailureLabel { get; init; }
+    public string? FailureLabel { get; init; }
 
-    internal bool IsHighlighted { get; init; }
+    public bool IsHighlighted { get; init; }
 
     /// <summary>Its line in a program with SQL or Redis commands, from 1. It's 0 in the short notation.</summary>
     internal int Line { get; init; }
 
     /// <summary>Whether it was typed as a server takes it. Its client goes on even if it changes nothing.</summary>
-    internal bool IsCommand { get; init; }
+    public bool IsCommand { get; init; }
 
     internal bool SetsRowCount { get; init; }
 
@@ -84,7 +84,7 @@ public sealed record Update(string Variable, Expression Value, Condition? When) 
     internal Sequence<Write> OtherColumns { get; init; }
 
     /// <summary>Whether the thread goes on if the condition is false.</summary>
-    internal bool Continues { get; init; }
+    public bool Continues { get; init; }
 }
 
 /// <summary>
@@ -100,7 +100,7 @@ public sealed record CompareAndSet(string Variable, string Expected, Expression 
     internal int? MaxRetries { get; init; }
 
     /// <summary>Whether a retry sends the same statement again, without reading first.</summary>
-    internal bool Resends { get; init; }
+    public bool Resends { get; init; }
 
     internal Condition Guard => new(new Named(Variable), Comparison.Equal, new Named(Expected));
 }
@@ -136,7 +136,7 @@ public sealed record Commit : Statement;
 /// <param name="Counter">The counter.</param>
 public sealed record Count(string Counter) : Statement
 {
-    internal long Amount { get; init; } = 1;
+    public long Amount { get; init; } = 1;
 }
 
 /// <summary>
@@ -152,30 +152,30 @@ public sealed record Crash : Statement;
 public sealed record Skip : Statement;
 
 /// <summary><c>sum doctors -> n</c>: reads or locks every row of a table, and adds up the values.</summary>
-internal sealed record SumRows(string Table, string Local, bool Locks) : Statement
+public sealed record SumRows(string Table, string Local, bool Locks) : Statement
 {
     /// <summary>The rows and the result of a typed query, or null for the values of all rows.</summary>
     public RowQuery? Query { get; init; }
 }
 
 /// <summary><c>rollback</c>: discards the writes of the transaction and releases its rows.</summary>
-internal sealed record Rollback : Statement;
+public sealed record Rollback : Statement;
 
 /// <summary><c>insert processed</c>: ends the thread if the marker exists, unless <c>or continue</c> follows.</summary>
-internal sealed record Insert(string Marker, bool Continues) : Statement
+public sealed record Insert(string Marker, bool Continues) : Statement
 {
     /// <summary>Whether a duplicate is an error, as it is without <c>ON CONFLICT DO NOTHING</c>.</summary>
     public bool FailsOnDuplicate { get; init; }
 }
 
 /// <summary><c>after A</c>: the step can't start until an earlier thread has ended.</summary>
-internal sealed record After(string Thread) : Statement;
+public sealed record After(string Thread) : Statement;
 
 /// <summary><c>let replica = v</c>: sets a counter or other state outside the database.</summary>
-internal sealed record Assign(string Name, Expression Value) : Statement;
+public sealed record Assign(string Name, Expression Value) : Statement;
 
 /// <summary><c>if v > 0</c>: skips the rest of the step unless the condition is true.</summary>
-internal sealed record Branch(Condition Condition) : Statement
+public sealed record Branch(Condition Condition) : Statement
 {
     /// <summary>Its number among the thread's conditions, from 0.</summary>
     public int Id { get; init; }
@@ -191,10 +191,10 @@ internal sealed record Branch(Condition Condition) : Statement
 }
 
 /// <summary><c>restart</c>: like a crash, but the thread continues with its next statement.</summary>
-internal sealed record Restart : Statement;
+public sealed record Restart : Statement;
 
 /// <summary><c>sleep 15</c>: seconds pass, and Redis keys may expire. No other statement takes time.</summary>
-internal sealed record Sleep(long Seconds) : Statement;
+public sealed record Sleep(long Seconds) : Statement;
 
 /// <summary>The action to take when a compare-and-set fails.</summary>
 public enum Loss

@@ -8,7 +8,7 @@ namespace Interview.Simulation.Programs;
 /// <param name="Holder">The thread that blocks the statement, or null.</param>
 /// <param name="HasJumped">Whether the thread is already at its next statement, after a retry or an <c>if</c>.</param>
 [StructLayout(LayoutKind.Auto)]
-internal readonly record struct StatementResult(
+public readonly record struct StatementResult(
     ProgramState State, string Text, int? Holder = null, bool HasJumped = false)
 {
     /// <summary>The values that a query or a Redis command returned, or the value that a write stored.</summary>
@@ -21,14 +21,14 @@ internal readonly record struct StatementResult(
 }
 
 /// <summary>One attempt to run a statement. A statement that waits has another attempt when it resumes.</summary>
-internal sealed record ExecutedStatement(int Thread, Statement Statement, ProgramState Before, StatementResult Result)
+public sealed record ExecutedStatement(int Thread, Statement Statement, ProgramState Before, StatementResult Result)
 {
     /// <summary>The number of attempts, by any thread, that come before it in a race's turn.</summary>
     public int Position { get; init; }
 }
 
 /// <summary>Why the database aborted a transaction.</summary>
-internal enum SqlError
+public enum SqlError
 {
     ConcurrentUpdate,
     ReadWriteDependencies,

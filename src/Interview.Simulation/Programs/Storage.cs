@@ -1,7 +1,7 @@
 namespace Interview.Simulation.Programs;
 
 /// <summary>Where a shared variable is stored.</summary>
-internal enum Storage
+public enum Storage
 {
     /// <summary>A number in a database row.</summary>
     Row,

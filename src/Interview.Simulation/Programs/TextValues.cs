@@ -3,10 +3,10 @@ using System.Globalization;
 namespace Interview.Simulation.Programs;
 
 /// <summary>Numbers a program's text literals, such as <c>'paid'</c>, so that its states hold only integers.</summary>
-internal sealed class TextValues
+public sealed class TextValues
 {
     /// <summary>Stands for SQL's NULL and Redis's nil.</summary>
-    public const long Null = FirstValue - 1;
+    internal const long Null = FirstValue - 1;
 
     /// <summary>Far above any numeric literal.</summary>
     private const long FirstValue = 1_000_000_000_000_037;
@@ -16,14 +16,14 @@ internal sealed class TextValues
     public bool IsEmpty => _texts.Count == 0;
 
     /// <summary>Allows only characters that need no escaping in SQL or in redis-cli.</summary>
-    public static bool IsValid(string text) =>
+    internal static bool IsValid(string text) =>
         text.Length is > 0 and <= ProgramRules.MaxNameLength
         && text.All(character =>
             char.IsAsciiLetterOrDigit(character) || " -+.:_@".Contains(character, StringComparison.Ordinal));
 
-    public static long ZeroIfNull(long value) => value == Null ? 0 : value;
+    internal static long ZeroIfNull(long value) => value == Null ? 0 : value;
 
-    public long GetOrAdd(string text)
+    internal long GetOrAdd(string text)
     {
         if (!Contains(text))
         {
@@ -33,9 +33,9 @@ internal sealed class TextValues
         return FirstValue + _texts.IndexOf(text);
     }
 
-    public bool Contains(string text) => _texts.Contains(text, StringComparer.Ordinal);
+    internal bool Contains(string text) => _texts.Contains(text, StringComparer.Ordinal);
 
-    public bool IsText(long value) => value >= FirstValue && value < FirstValue + _texts.Count;
+    internal bool IsText(long value) => value >= FirstValue && value < FirstValue + _texts.Count;
 
     /// <summary>Returns the word for a value, or null if it's a number.</summary>
     public string? Find(long value)
@@ -48,7 +48,7 @@ internal sealed class TextValues
         return IsText(value) ? _texts[(int)(value - FirstValue)] : null;
     }
 
-    public string Format(long value) => Find(value) ?? value.ToString(CultureInfo.InvariantCulture);
+    internal string Format(long value) => Find(value) ?? value.ToString(CultureInfo.InvariantCulture);
 
-    public string FormatLiteral(long value) => IsText(value) ? $"'{Find(value)}'" : Format(value);
+    internal string FormatLiteral(long value) => IsText(value) ? $"'{Find(value)}'" : Format(value);
 }

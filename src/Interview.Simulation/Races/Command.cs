@@ -4,9 +4,9 @@ namespace Interview.Simulation.Races;
 /// <param name="Target">Who runs it.</param>
 /// <param name="Text">SQL, a Redis command, or pseudocode for the application.</param>
 /// <param name="KeyClause">The part of the text to highlight if it's the fix, or null for all of it.</param>
-internal sealed record Command(CommandTarget Target, string Text, string? KeyClause = null);
+public sealed record Command(CommandTarget Target, string Text, string? KeyClause = null);
 
-internal enum CommandTarget
+public enum CommandTarget
 {
     Application,
     Database,

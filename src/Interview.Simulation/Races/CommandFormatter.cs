@@ -4,7 +4,7 @@ using Interview.Simulation.Programs.Sql;
 namespace Interview.Simulation.Races;
 
 /// <summary>Writes a statement as SQL or as a Redis command, with its client's current values.</summary>
-internal sealed class CommandFormatter(ConcurrentProgram program, ExecutedStatement executed)
+public sealed class CommandFormatter(ConcurrentProgram program, ExecutedStatement executed)
 {
     private const string ForUpdate = "FOR UPDATE";
 

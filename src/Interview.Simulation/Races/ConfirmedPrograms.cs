@@ -5,10 +5,10 @@ using Interview.Simulation.Programs;
 namespace Interview.Simulation.Races;
 
 /// <summary>The programs whose every order the conformance tests replay to its end on real servers.</summary>
-internal static class ConfirmedPrograms
+public static class ConfirmedPrograms
 {
     /// <summary>ShippedProgramTests checks this list, and says how to regenerate it.</summary>
-    public const string Fingerprints = """
+    internal const string Fingerprints = """
         006a13bbe3 01fe0f4e42 0295bef2b6 03824a3f95 04ddb74983 0543dd9f11 05e6100e5c 06a15c4e45 0707c050ff 087a565872
         0892f136da 09c310607e 0b09dd30a7 0bc5af7da6 0d4faf5f5f 0d754c181e 0e12f76bda 0e205abb00 0f7cfa0d02 0fd1b46f64
         106233438f 1247175081 12917936f3 12be9cb5aa 13ec11bfe6 148afbc4f9 1613b25a48 168b27e379 1921d22a1e 19825cdaa1
@@ -61,9 +61,9 @@ internal static class ConfirmedPrograms
     }
 
     /// <summary>A replay can't confirm what a script or a mutex decides, because neither reaches a server.</summary>
-    public static bool IsDecidedByServers(ConcurrentProgram program) =>
+    internal static bool IsDecidedByServers(ConcurrentProgram program) =>
         program.Mutexes.IsEmpty && !ScriptDetector.IsScript(program);
 
-    public static string GetFingerprint(ConcurrentProgram program) =>
+    internal static string GetFingerprint(ConcurrentProgram program) =>
         Fingerprint.Of(ProgramText.Print(program)).ToString("x16", CultureInfo.InvariantCulture)[..FingerprintLength];
 }

@@ -7,14 +7,14 @@ namespace Interview.Simulation.Races;
 /// <param name="Thread">The client that overwrites.</param>
 /// <param name="Victim">The client whose change is lost.</param>
 /// <param name="Line">The line of the write.</param>
-internal sealed record LostUpdate(int Thread, int Victim, string Variable, int Line)
+public sealed record LostUpdate(int Thread, int Victim, string Variable, int Line)
 {
     /// <summary>The start of an order in which it happens.</summary>
     public Sequence<int> Order { get; init; }
 
     /// <summary>Searches all orders, or returns null if none loses an update.</summary>
     /// <remarks>A state doesn't say who read what, so each is visited once for each history that reaches it.</remarks>
-    public static LostUpdate? Find(ScheduleSpace space)
+    internal static LostUpdate? Find(ScheduleSpace space)
     {
         var program = space.System.Program;
         if (!program.Statements.SelectMany(ReadHistory.ListBlindWrites).Any())

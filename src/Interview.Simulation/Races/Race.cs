@@ -5,7 +5,7 @@ using Interview.Simulation.Programs;
 namespace Interview.Simulation.Races;
 
 /// <summary>Every order in which a program's clients can send their steps, and how each one ends.</summary>
-internal sealed class Race
+public sealed class Race
 {
     public const int MaxStates = 30_000;
 
@@ -129,7 +129,7 @@ internal sealed class Race
 }
 
 /// <summary>How an order ends, from worst to best.</summary>
-internal enum RaceOutcome
+public enum RaceOutcome
 {
     Fails,
     NeedsRetry,
@@ -138,7 +138,7 @@ internal enum RaceOutcome
 }
 
 /// <summary>An outcome, with the final values that the invariant refers to.</summary>
-internal sealed record RaceResult(RaceOutcome Outcome, Sequence<(string Name, long Value)> Values);
+public sealed record RaceResult(RaceOutcome Outcome, Sequence<(string Name, long Value)> Values);
 
 /// <summary>The number of orders with the same result, and one of them.</summary>
-internal sealed record OrderGroup(RaceResult Result, BigInteger Count, Sequence<int> Example);
+public sealed record OrderGroup(RaceResult Result, BigInteger Count, Sequence<int> Example);

@@ -6,7 +6,7 @@ namespace Interview.Simulation.Races;
 /// <summary>What the orders of a program that never fails leave open.</summary>
 /// <param name="Caveat">Why they don't show that it's safe, or null if they do.</param>
 /// <param name="UnexpiredKeys">The keys that have a TTL, but expire in no order.</param>
-internal sealed record RaceCoverage(string? Caveat, IReadOnlyList<string> UnexpiredKeys)
+public sealed record RaceCoverage(string? Caveat, IReadOnlyList<string> UnexpiredKeys)
 {
     public static readonly RaceCoverage Complete = new(Caveat: null, []);
 

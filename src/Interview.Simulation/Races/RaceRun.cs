@@ -7,7 +7,7 @@ namespace Interview.Simulation.Races;
 /// <param name="System">The program.</param>
 /// <param name="Order">The thread that sends each step.</param>
 /// <param name="Last">The state after the last step.</param>
-internal sealed record RaceRun(ProgramSystem System, Sequence<int> Order, ProgramState Last)
+public sealed record RaceRun(ProgramSystem System, Sequence<int> Order, ProgramState Last)
 {
     public ConcurrentProgram Program => System.Program;
 

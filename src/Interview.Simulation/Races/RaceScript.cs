@@ -5,7 +5,7 @@ using static System.FormattableString;
 namespace Interview.Simulation.Races;
 
 /// <summary>The commands that repeat a run on real servers, and their replies. The conformance tests send it.</summary>
-internal sealed class RaceScript
+public sealed class RaceScript
 {
     /// <summary>Turns a TTL's seconds into hours, so that no key expires while a person pastes commands.</summary>
     private const int TimeScale = 3_600;

@@ -4,9 +4,9 @@ using Interview.Simulation.Programs;
 namespace Interview.Simulation.Races;
 
 /// <summary>Writes what psql, mysql, or redis-cli shows for a statement, without table borders or timings.</summary>
-internal static class ReplyFormatter
+public static class ReplyFormatter
 {
-    public const string MySqlOk = "Query OK, 0 rows affected";
+    internal const string MySqlOk = "Query OK, 0 rows affected";
 
     public static string Format(ConcurrentProgram program, ExecutedStatement executed)
     {
@@ -33,7 +33,7 @@ internal static class ReplyFormatter
         };
     }
 
-    public static string FormatRows(ConcurrentProgram program, IEnumerable<long> values) =>
+    internal static string FormatRows(ConcurrentProgram program, IEnumerable<long> values) =>
         string.Join(", ", values.Select(program.Labels.Texts.Format).DefaultIfEmpty("(0 rows)"));
 
     private static string FormatStatus(ConcurrentProgram program, ExecutedStatement executed)

@@ -7,11 +7,11 @@ namespace Interview.Simulation.Races;
 /// <param name="Terminal">The program that the terminal runs.</param>
 /// <param name="Command">The exact text, with one statement per line. Empty for a late reply.</param>
 /// <param name="Output">What to expect, with commas between rows. Empty if it doesn't matter.</param>
-internal sealed record ScriptStep(int Thread, string Terminal, string Command, string Output = "")
+public sealed record ScriptStep(int Thread, string Terminal, string Command, string Output = "")
 {
-    public const string Psql = "psql";
-    public const string MySql = "mysql";
-    public const string RedisCli = "redis-cli";
+    internal const string Psql = "psql";
+    internal const string MySql = "mysql";
+    internal const string RedisCli = "redis-cli";
 
     public bool IsSetup { get; init; }
 

@@ -36,7 +36,7 @@ public sealed record ScenarioRun(
     }
 
     /// <summary>What the scenario's model computed, typed for its narrator. It isn't part of the digest.</summary>
-    internal object? Result { get; init; }
+    public object? Result { get; init; }
 
     /// <summary>Returns the computed fact with the given name, or null if there is none.</summary>
     /// <param name="name">A name such as <c>overlap</c>.</param>

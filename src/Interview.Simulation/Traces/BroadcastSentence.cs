@@ -4,7 +4,7 @@ namespace Interview.Simulation.Traces;
 /// <param name="Start">The text before the recipients, such as "S1 asks".</param>
 /// <param name="End">The text after them, such as " for its vote."</param>
 /// <param name="EndForSeveral">The text after several recipients, if it differs.</param>
-internal sealed record BroadcastSentence(string Start, string End = ".", string? EndForSeveral = null)
+public sealed record BroadcastSentence(string Start, string End = ".", string? EndForSeveral = null)
 {
     /// <summary>Completes the sentence with the names of a number of recipients.</summary>
     public string Format(string recipients, int count = 1) =>

@@ -2,4 +2,4 @@ namespace Interview.Simulation.Traces;
 
 /// <summary>The data of a violation event that only names its property.</summary>
 /// <param name="Text">The property's text, without a period.</param>
-internal sealed record BrokenProperty(string Text);
+public sealed record BrokenProperty(string Text);

@@ -2,4 +2,4 @@ namespace Interview.Simulation.Traces;
 
 /// <summary>The data of a partition event.</summary>
 /// <param name="Sides">The lanes on each side.</param>
-internal sealed record NetworkSplit(params int[][] Sides);
+public sealed record NetworkSplit(params int[][] Sides);

@@ -2,7 +2,7 @@ namespace Interview.Simulation.Traces;
 
 /// <summary>What an event knows about its message, even while that's in flight.</summary>
 /// <param name="To">The recipient's lane.</param>
-internal sealed record OutgoingMessage(int To)
+public sealed record OutgoingMessage(int To)
 {
     /// <summary>A few words for the message's arrow, or empty.</summary>
     public string Label { get; init; } = "";

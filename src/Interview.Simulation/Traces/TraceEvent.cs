@@ -29,13 +29,13 @@ public sealed record TraceEvent(int Lane, TraceEventKind Kind, string Text, int?
     /// A scenario-defined record with the facts in <see cref="Text"/>, so that code needn't parse the sentence. It
     /// isn't part of the digest.
     /// </summary>
-    internal object? Data { get; init; }
+    public object? Data { get; init; }
 
     /// <summary>The message that an event of a steered run sends or loses. It isn't part of the digest.</summary>
-    internal OutgoingMessage? Message { get; init; }
+    public OutgoingMessage? Message { get; init; }
 
     /// <summary>Whether a summary of its step can leave the event out. It isn't part of the digest.</summary>
-    internal bool IsRoutine { get; init; }
+    public bool IsRoutine { get; init; }
 
     internal void AddTo(Fingerprint digest)
     {

@@ -127,7 +127,8 @@ public abstract partial class RestoreTests
 
         database.Clock.Advance(TimeSpan.FromDays(6));
         Assert.Equal(
-            ["Reminder ann@example.org", "Reminder benjamin@example.org"], (await Send()).Order(StringComparer.Ordinal));
+            ["Reminder ann@example.org", "Reminder benjamin@example.org"],
+            (await Send()).Order(StringComparer.Ordinal));
     }
 
     [Fact]

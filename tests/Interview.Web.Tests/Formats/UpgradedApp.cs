@@ -72,7 +72,8 @@ internal sealed class UpgradedApp : App
         base.ConfigureWebHost(builder);
         if (_postgreSql is not null)
         {
-            builder.UseSetting("Database:Provider", "PostgreSQL").UseSetting("ConnectionStrings:Interview", _postgreSql);
+            builder.UseSetting("Database:Provider", "PostgreSQL")
+                .UseSetting("ConnectionStrings:Interview", _postgreSql);
         }
 
         // Most of these accounts' passwords weren't recorded, so their sign-ins are made up.

@@ -92,7 +92,7 @@ public sealed record AssessmentTerms
     /// <summary>
     /// Returns a reissued link's deadline: the days to start reset, unless the old deadline is later.
     /// </summary>
-    public DateTimeOffset? RenewDeadline(DateTimeOffset? deadline, DateTimeOffset now)
+    internal DateTimeOffset? RenewDeadline(DateTimeOffset? deadline, DateTimeOffset now)
     {
         var renewed = ComputeDeadline(now);
         var isTooEarly = deadline <= (renewed ?? now) || deadline <= OpensAt;
@@ -109,7 +109,7 @@ public sealed record AssessmentTerms
     public DateTimeOffset ClampDeadline(DateTimeOffset? deadline) => deadline < ClosesAt ? deadline.Value : ClosesAt;
 
     /// <summary>Returns a percentage of the time limit, rounded up to whole minutes.</summary>
-    public int PercentToMinutes(int percent) => ((Minutes * percent) + 99) / 100;
+    internal int PercentToMinutes(int percent) => ((Minutes * percent) + 99) / 100;
 
     /// <summary>Lists the amounts of extra time that candidates can choose from, in minutes.</summary>
     public IEnumerable<int> ListExtraMinutes() =>

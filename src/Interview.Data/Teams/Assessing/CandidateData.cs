@@ -55,7 +55,7 @@ public sealed class CandidateData(
 
     /// <summary>Deletes all candidates whose retention period has ended.</summary>
     /// <returns>The number of candidates due for deletion.</returns>
-    public async Task<int> DeleteDue(CancellationToken cancel = default)
+    internal async Task<int> DeleteDue(CancellationToken cancel = default)
     {
         var now = time.GetNow();
         await using var db = await contexts.CreateDbContextAsync(cancel);

@@ -11,10 +11,10 @@ namespace Interview.Data.Teams.Assessing;
 /// <summary>
 /// Selects a candidate's questions so that the questions or their numbers differ from earlier candidates'.
 /// </summary>
-internal sealed class CandidateQuestionSelector(QuestionSnapshots questions)
+public sealed class CandidateQuestionSelector(QuestionSnapshots questions)
 {
     /// <summary>Draws the questions and variants for an assessment's next candidate.</summary>
-    public async Task<List<SessionStarter.PlannedQuestion>> Draw(
+    internal async Task<List<SessionStarter.PlannedQuestion>> Draw(
         InterviewDb db, AssessmentRow assessment, CancellationToken cancel)
     {
         var set = await TeamQueries.LoadSet(db, assessment, cancel);

@@ -11,34 +11,34 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Assessing;
 
 /// <summary>Loads finished assessment attempts.</summary>
-internal sealed class GradedAttempts(QuestionSnapshots questions, QuestionRevisions revisions)
+public sealed class GradedAttempts(QuestionSnapshots questions, QuestionRevisions revisions)
 {
     /// <summary>The prefix of the quiz slug of every assessment attempt.</summary>
-    public const string QuizSlugPrefix = "assessment/";
+    internal const string QuizSlugPrefix = "assessment/";
 
     /// <summary>Returns the quiz slug for an assessment's sessions, which also finds anonymized attempts.</summary>
-    public static string GetQuizSlug(Guid assessment) => $"{QuizSlugPrefix}{assessment:n}";
+    internal static string GetQuizSlug(Guid assessment) => $"{QuizSlugPrefix}{assessment:n}";
 
     /// <summary>Queries an assessment's sessions. All have a deadline, which their partial indexes require.</summary>
-    public static IQueryable<SessionRow> QuerySessions(InterviewDb db, Guid assessment)
+    internal static IQueryable<SessionRow> QuerySessions(InterviewDb db, Guid assessment)
     {
         var quiz = GetQuizSlug(assessment);
         return db.Sessions.Where(row => row.Quiz == quiz && row.Deadline != null);
     }
 
     /// <summary>Queries an assessment's finished sessions.</summary>
-    public static IQueryable<SessionRow> QueryFinished(InterviewDb db, Guid assessment, DateTimeOffset now)
+    internal static IQueryable<SessionRow> QueryFinished(InterviewDb db, Guid assessment, DateTimeOffset now)
     {
         var quiz = GetQuizSlug(assessment);
         return QueryFinishedSessions(db, now).Where(row => row.Quiz == quiz);
     }
 
     /// <summary>Queries the IDs of an assessment's finished sessions.</summary>
-    public static IQueryable<Guid> QueryFinishedIds(InterviewDb db, Guid assessment, DateTimeOffset now) =>
+    internal static IQueryable<Guid> QueryFinishedIds(InterviewDb db, Guid assessment, DateTimeOffset now) =>
         QueryFinished(db, assessment, now).Select(row => row.Id);
 
     /// <summary>Counts an assessment's unfinished attempts, by the hash of each question text that they have.</summary>
-    public static Task<Dictionary<string, int>> CountRunning(
+    internal static Task<Dictionary<string, int>> CountRunning(
         InterviewDb db, Guid assessment, DateTimeOffset now, CancellationToken cancel)
     {
         var running = QuerySessions(db, assessment).Where(row => row.FinishedAt == null && row.Deadline > now)
@@ -52,7 +52,7 @@ internal sealed class GradedAttempts(QuestionSnapshots questions, QuestionRevisi
     /// <summary>Loads and grades all attempts, or just one.</summary>
     /// <param name="session">The only attempt to read; null for all.</param>
     /// <param name="now">The time by which an attempt must have ended.</param>
-    public Task<List<GradedAttempt>> Load(
+    internal Task<List<GradedAttempt>> Load(
         InterviewDb db, AssessmentRow assessment, Guid? session, DateTimeOffset now, CancellationToken cancel) =>
         Load(
             db,
@@ -62,7 +62,7 @@ internal sealed class GradedAttempts(QuestionSnapshots questions, QuestionRevisi
 
     /// <summary>Loads and grades the given attempts.</summary>
     /// <param name="sessionIds">The IDs of the finished sessions to load.</param>
-    public async Task<List<GradedAttempt>> Load(
+    internal async Task<List<GradedAttempt>> Load(
         InterviewDb db, AssessmentRow assessment, IQueryable<Guid> sessionIds, CancellationToken cancel)
     {
         var stored = await LoadStored(db, assessment, sessionIds, only: null, cancel);
@@ -70,7 +70,7 @@ internal sealed class GradedAttempts(QuestionSnapshots questions, QuestionRevisi
     }
 
     /// <summary>Gives the questions their latest model answers, explanations, and feedback.</summary>
-    public async Task<List<GradedAttempt>> Revise(
+    internal async Task<List<GradedAttempt>> Revise(
         InterviewDb db, List<GradedAttempt> attempts, CancellationToken cancel)
     {
         var texts = attempts.SelectMany(attempt => attempt.Items)
@@ -90,7 +90,7 @@ internal sealed class GradedAttempts(QuestionSnapshots questions, QuestionRevisi
     /// <summary>Loads the given attempts as stored.</summary>
     /// <param name="sessionIds">The IDs of the finished sessions to load.</param>
     /// <param name="only">Selects the questions whose answers to load, or null for all.</param>
-    public async Task<StoredAttempts> LoadStored(
+    internal async Task<StoredAttempts> LoadStored(
         InterviewDb db,
         AssessmentRow assessment,
         IQueryable<Guid> sessionIds,
@@ -115,7 +115,7 @@ internal sealed class GradedAttempts(QuestionSnapshots questions, QuestionRevisi
     /// <summary>Reads the finished attempts of many assessments with a fixed number of queries.</summary>
     /// <remarks>Attempts of deleted candidates are skipped.</remarks>
     /// <param name="only">Selects the questions whose answers to load.</param>
-    public async Task<List<StoredAttempts>> ListStored(
+    internal async Task<List<StoredAttempts>> ListStored(
         TeamContext work,
         IQueryable<AssessmentRow> assessments,
         Func<SnapshotItem, bool> only,
@@ -154,11 +154,11 @@ internal sealed class GradedAttempts(QuestionSnapshots questions, QuestionRevisi
     }
 
     /// <summary>Loads a set's question as it was published.</summary>
-    public ValueTask<Question> LoadQuestion(InterviewDb db, SnapshotItem item, CancellationToken cancel) =>
+    internal ValueTask<Question> LoadQuestion(InterviewDb db, SnapshotItem item, CancellationToken cancel) =>
         questions.Load(db, item.Question, item.ContentHash, cancel);
 
     /// <summary>Queries the sessions of any quiz that were submitted or have timed out.</summary>
-    public static IQueryable<SessionRow> QueryFinishedSessions(InterviewDb db, DateTimeOffset now) =>
+    internal static IQueryable<SessionRow> QueryFinishedSessions(InterviewDb db, DateTimeOffset now) =>
         db.Sessions.Where(row => row.FinishedAt != null || row.Deadline <= now);
 
     private static Task<List<SavedAnswer>> LoadAnswers(

@@ -10,10 +10,10 @@ namespace Interview.Data.Teams.Items;
 /// Applies the edits that candidates can't see, such as a new model answer, to the tests and interviews that already
 /// have the question. A revision is a later text that asks and scores the same as a snapshot.
 /// </summary>
-internal sealed class QuestionRevisions(QuestionSnapshots snapshots)
+public sealed class QuestionRevisions(QuestionSnapshots snapshots)
 {
     /// <summary>Revises the snapshots of these questions. Call it whenever a text is published.</summary>
-    public async Task Save(TeamContext work, IEnumerable<Question> published)
+    internal async Task Save(TeamContext work, IEnumerable<Question> published)
     {
         var texts = published.ToDictionary(question => question.Id, StringComparer.Ordinal);
         if (texts.Count == 0)
@@ -32,7 +32,7 @@ internal sealed class QuestionRevisions(QuestionSnapshots snapshots)
     /// Revises a question's snapshots while a member keeps typing. If they go on to change what's asked, the model
     /// answer that they typed first may belong to the new question, so it's taken back.
     /// </summary>
-    public async Task ContinueEdit(TeamContext work, Question text)
+    internal async Task ContinueEdit(TeamContext work, Question text)
     {
         foreach (var snapshot in await work.Db.Contents.Where(row => row.QuestionId == text.Id).ToListAsync())
         {
@@ -41,7 +41,7 @@ internal sealed class QuestionRevisions(QuestionSnapshots snapshots)
     }
 
     /// <summary>Returns a function that gives each of these questions' revision, or else the question.</summary>
-    public async Task<Func<Question, Question>> Load(
+    internal async Task<Func<Question, Question>> Load(
         InterviewDb db, IEnumerable<Question> questions, CancellationToken cancel)
     {
         var hashes = questions.Select(question => question.ContentHash).Distinct(StringComparer.Ordinal).ToList();

@@ -6,7 +6,7 @@ using Microsoft.Extensions.Caching.Memory;
 namespace Interview.Data.Teams.Leaks;
 
 /// <summary>Caches how often a team has asked each question, and adds the attempts that start later.</summary>
-internal sealed class ExposureCounts : IDisposable
+public sealed class ExposureCounts : IDisposable
 {
     private const int MaxCachedQuestions = 50_000;
 
@@ -15,7 +15,7 @@ internal sealed class ExposureCounts : IDisposable
     /// <summary>Returns the counts by question ID.</summary>
     /// <param name="sessions">All of the team's sessions, which an index is enough to count.</param>
     /// <param name="attempts">Those that aren't colleagues' trials.</param>
-    public async Task<IReadOnlyDictionary<string, int>> Load(
+    internal async Task<IReadOnlyDictionary<string, int>> Load(
         TeamContext work, IQueryable<SessionRow> sessions, IQueryable<SessionRow> attempts, CancellationToken cancel)
     {
         var cached = _teams.Get<Entry>(work.TeamId);

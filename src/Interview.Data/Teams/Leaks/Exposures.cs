@@ -10,7 +10,7 @@ namespace Interview.Data.Teams.Leaks;
 public sealed class Exposures(TeamAuthorizer authorizer, ExposureCounts counts, QuestionSnapshots questions)
 {
     /// <summary>The maximum number of a team's recent attempts that are checked for a leak.</summary>
-    public const int MaxAttempts = 300;
+    internal const int MaxAttempts = 300;
 
     /// <summary>
     /// Returns the exposure of each question that the team has asked, keyed by ID. Answers are included only for the

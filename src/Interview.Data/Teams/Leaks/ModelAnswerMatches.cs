@@ -13,7 +13,7 @@ public sealed class ModelAnswerMatches(TeamAuthorizer authorizer, GradedAttempts
     private volatile ModelAnswerIndex _index = new([]);
 
     /// <summary>Finds the model answer that a response matches, or returns null.</summary>
-    public ModelAnswerMatch? Find(Question question, string? response)
+    internal ModelAnswerMatch? Find(Question question, string? response)
     {
         if (response is null || !HasModelAnswer(question))
         {

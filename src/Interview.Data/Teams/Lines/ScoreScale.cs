@@ -17,7 +17,7 @@ public sealed record ScoreScale(double Highest, double Margin, double MinDiffere
     public const int MinJudges = CutScore.MinJudges;
 
     /// <summary>The minimum number of attempts needed to report reliability.</summary>
-    public const int MinForReliability = Precision.MinCountForReliability;
+    internal const int MinForReliability = Precision.MinCountForReliability;
 
     /// <summary>
     /// The fraction of score variance due to skill, or null if there are too few scores or all are equal.

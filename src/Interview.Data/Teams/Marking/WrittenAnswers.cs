@@ -6,15 +6,15 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Marking;
 
 /// <summary>Loads only the answers that may need manual grading.</summary>
-internal sealed class WrittenAnswers(GradedAttempts attempts)
+public sealed class WrittenAnswers(GradedAttempts attempts)
 {
     /// <summary>Loads an assessment's finished attempts, each with only the answers that may need grading.</summary>
-    public Task<List<GradedAttempt>> Load(
+    internal Task<List<GradedAttempt>> Load(
         InterviewDb db, AssessmentRow assessment, DateTimeOffset now, CancellationToken cancel) =>
         Load(db, assessment, GradedAttempts.QueryFinishedIds(db, assessment.Id, now), cancel);
 
     /// <summary>Returns the given candidates whom the member must grade before seeing others' feedback.</summary>
-    public async Task<HashSet<Guid>> ListBlindCandidates(
+    internal async Task<HashSet<Guid>> ListBlindCandidates(
         TeamContext work, IQueryable<CandidateRow> candidates, CancellationToken cancel)
     {
         if (!work.Role.Allows(TeamRight.Review))
@@ -44,7 +44,7 @@ internal sealed class WrittenAnswers(GradedAttempts attempts)
     /// <summary>
     /// Determines whether a question may need manual grading. Older sets don't record question kinds.
     /// </summary>
-    public static bool MayNeedGrading(SnapshotItem item) => item.Kind is null or "open" or "code";
+    internal static bool MayNeedGrading(SnapshotItem item) => item.Kind is null or "open" or "code";
 
     private async Task<List<GradedAttempt>> Load(
         InterviewDb db, AssessmentRow assessment, IQueryable<Guid> sessionIds, CancellationToken cancel)

@@ -16,7 +16,7 @@ public sealed class DeletionWarnings(
     ILogger<DeletionWarnings> log)
 {
     /// <summary>The number of days before deletion that the warning starts.</summary>
-    public const int Days = 14;
+    internal const int Days = 14;
 
     private readonly EmailQueue _emails = emails;
 

@@ -8,7 +8,7 @@ namespace Interview.Data.Teams.Reports;
 
 /// <summary>Keeps assessments' scored attempts, and rescores only those that changed in the database.</summary>
 /// <remarks>Entries are immutable and checked on every read, so concurrent requests need no lock.</remarks>
-internal sealed class CohortCache(GradedAttempts attempts) : IDisposable
+public sealed class CohortCache(GradedAttempts attempts) : IDisposable
 {
     private const long MaxBytes = 256L * 1024 * 1024;
 
@@ -16,7 +16,7 @@ internal sealed class CohortCache(GradedAttempts attempts) : IDisposable
 
     private readonly MemoryCache _entries = new(new MemoryCacheOptions { SizeLimit = MaxBytes });
 
-    public async Task<Cohort> Load(TeamContext work, AssessmentRow assessment, CancellationToken cancel)
+    internal async Task<Cohort> Load(TeamContext work, AssessmentRow assessment, CancellationToken cancel)
     {
         var cached = _entries.Get<Entry>(assessment.Id);
         var contributors = cached?.Cohort.Contributors ?? [];

@@ -11,7 +11,7 @@ public sealed record SetDefinition(
     ImmutableArray<SetSection> Sections, ImmutableArray<ImmutableArray<string>> Apart)
 {
     /// <summary>A set that asks nothing yet.</summary>
-    public static SetDefinition Empty { get; } = new([], []);
+    internal static SetDefinition Empty { get; } = new([], []);
 
     /// <summary>The time limit, in minutes.</summary>
     [JsonIgnore]

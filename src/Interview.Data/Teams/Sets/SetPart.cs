@@ -17,9 +17,9 @@ public abstract record SetPart
     public double? Minutes { get; init; }
 
     /// <summary>Determines whether this is the fixed question with the given ID.</summary>
-    public bool IsQuestion(string id) => this is FixedPart part && part.Question == id;
+    internal bool IsQuestion(string id) => this is FixedPart part && part.Question == id;
 
-    /// <summary>Determines whether another row differs from this one only in its points or minutes, if at all.</summary>
+    /// <summary>Determines whether another row differs from this one only in its points or minutes.</summary>
     public bool AsksSame(SetPart other) => this == other with { Points = Points, Minutes = Minutes };
 }
 

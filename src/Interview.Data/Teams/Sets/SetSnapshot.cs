@@ -15,7 +15,7 @@ public sealed record SetSnapshot(SetDefinition Definition, ImmutableArray<Snapsh
 
     /// <summary>Returns what a question is worth: its own points, or else its section's.</summary>
     /// <param name="section">The index of the section that asks it, from 0.</param>
-    public double GetPoints(int section, SnapshotItem item) => item.Points ?? Definition.Sections[section].Points;
+    internal double GetPoints(int section, SnapshotItem item) => item.Points ?? Definition.Sections[section].Points;
 
     /// <summary>Returns what a fixed question, or each question of a draw, is worth.</summary>
     internal double GetPoints(SetSection section, SetPart part)

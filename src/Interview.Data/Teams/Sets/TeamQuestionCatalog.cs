@@ -12,7 +12,7 @@ public static class TeamQuestionCatalog
         team is { HasReservedQuestions: true } ? bank.ReservedQuestions : [];
 
     /// <summary>Finds a public question or a stage of a mock interview.</summary>
-    public static Question? FindPublic(this IQuestionSource bank, string id) =>
+    internal static Question? FindPublic(this IQuestionSource bank, string id) =>
         bank.Find(id) ?? bank.MockQuestions.FirstOrDefault(stage => stage.Id == id);
 
     /// <summary>Finds a public question, or a reserved one if the team gets those.</summary>

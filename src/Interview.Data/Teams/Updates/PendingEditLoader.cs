@@ -9,10 +9,10 @@ namespace Interview.Data.Teams.Updates;
 
 /// <summary>Finds the edits that a set's newest open test doesn't have. It reads no attempts.</summary>
 /// <remarks>Changes to the bank, and questions that only came to match a draw, aren't edits of the set.</remarks>
-internal sealed class PendingEditLoader(QuestionSets sets, QuestionSnapshots snapshots, QuestionRevisions revisions)
+public sealed class PendingEditLoader(QuestionSets sets, QuestionSnapshots snapshots, QuestionRevisions revisions)
 {
     /// <summary>Returns null if the set has no open test.</summary>
-    public async Task<PendingEdits?> Load(TeamContext work, Guid set, CancellationToken cancel)
+    internal async Task<PendingEdits?> Load(TeamContext work, Guid set, CancellationToken cancel)
     {
         var open = await work.QueryOpenTests(set).ToListAsync(cancel);
         var row = await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync(cancel);

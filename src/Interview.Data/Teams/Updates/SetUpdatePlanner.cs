@@ -9,11 +9,11 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Updates;
 
 /// <summary>Re-scores outside a transaction, and commits the result only if it still holds.</summary>
-internal sealed class SetUpdatePlanner(PendingEditLoader loader, GradedAttempts attempts)
+public sealed class SetUpdatePlanner(PendingEditLoader loader, GradedAttempts attempts)
 {
     /// <summary>Plans the update of a set's open tests, or returns null if it has none.</summary>
     /// <param name="request">The member's choices. The plan's own request has the current basis.</param>
-    public async Task<SetUpdatePlan?> Plan(
+    internal async Task<SetUpdatePlan?> Plan(
         TeamContext work, Guid set, SetUpdateRequest request, CancellationToken cancel)
     {
         if (await loader.Load(work, set, cancel) is not { } pending)
@@ -32,7 +32,7 @@ internal sealed class SetUpdatePlanner(PendingEditLoader loader, GradedAttempts 
     }
 
     /// <summary>Plans the update that's waiting for approval, or returns null.</summary>
-    public async Task<SetUpdatePlan?> PlanRequested(TeamContext work, Guid set, CancellationToken cancel)
+    internal async Task<SetUpdatePlan?> PlanRequested(TeamContext work, Guid set, CancellationToken cancel)
     {
         var row = await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync(cancel);
         var request = row is null ? null : SetUpdateRequest.Find(row);
@@ -40,7 +40,7 @@ internal sealed class SetUpdatePlanner(PendingEditLoader loader, GradedAttempts 
     }
 
     /// <summary>Applies a plan in a transaction that has locked the team. A refusal changes nothing.</summary>
-    public async Task<TeamResult<AppliedUpdate>> Commit(TeamContext work, SetUpdatePlan plan)
+    internal async Task<TeamResult<AppliedUpdate>> Commit(TeamContext work, SetUpdatePlan plan)
     {
         if (plan.HasOutdatedChoice)
         {

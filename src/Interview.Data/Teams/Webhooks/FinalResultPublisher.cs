@@ -15,7 +15,7 @@ namespace Interview.Data.Teams.Webhooks;
 /// never waits for a thousand attempts to load. Any flag has all of its assessment's <see cref="TrackedGroups"/>
 /// compared, too.
 /// </remarks>
-internal sealed class FinalResultPublisher(
+public sealed class FinalResultPublisher(
     ITransactionRunner transactions,
     IDbContextFactory<InterviewDb> contexts,
     GradedAttempts attempts,
@@ -26,21 +26,21 @@ internal sealed class FinalResultPublisher(
     /// <summary>
     /// The due time of a result that may have been published before a restore. It's recorded, but not published again.
     /// </summary>
-    public static readonly DateTimeOffset PossiblyPublished = DateTimeOffset.UnixEpoch;
+    internal static readonly DateTimeOffset PossiblyPublished = DateTimeOffset.UnixEpoch;
 
     /// <summary>Records that any of an assessment's results may have changed.</summary>
-    public static Task FlagAssessment(TeamContext work, Guid assessment) =>
+    internal static Task FlagAssessment(TeamContext work, Guid assessment) =>
         Flag(work, work.Db.Candidates.Where(row => row.AssessmentId == assessment));
 
     /// <summary>Records that an assessment's groups may have changed, although no score has.</summary>
-    public static Task FlagGroups(TeamContext work, Guid assessment) =>
+    internal static Task FlagGroups(TeamContext work, Guid assessment) =>
         Flag(work, work.Db.Candidates.Where(row => row.AssessmentId == assessment && row.Tracker != null));
 
     /// <summary>Records that a candidate's result may have changed.</summary>
-    public static Task FlagCandidate(TeamContext work, Guid candidate) => Flag(work, work.QueryCandidate(candidate));
+    internal static Task FlagCandidate(TeamContext work, Guid candidate) => Flag(work, work.QueryCandidate(candidate));
 
     /// <summary>Compares the flagged results with what was last published.</summary>
-    public async Task PublishChanges(CancellationToken cancel)
+    internal async Task PublishChanges(CancellationToken cancel)
     {
         var graceCutoff = time.GetNow() - TypedAnswers.Grace;
         await using var db = await contexts.CreateDbContextAsync(cancel);

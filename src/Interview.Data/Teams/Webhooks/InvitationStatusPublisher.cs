@@ -7,13 +7,13 @@ using Microsoft.Extensions.Logging;
 namespace Interview.Data.Teams.Webhooks;
 
 /// <summary>Publishes the status changes that no command causes, such as a passed deadline.</summary>
-internal sealed class InvitationStatusPublisher(
+public sealed class InvitationStatusPublisher(
     ITransactionRunner transactions,
     IDbContextFactory<InterviewDb> contexts,
     TimeProvider time,
     ILogger<InvitationStatusPublisher> log)
 {
-    public async Task PublishChanges(CancellationToken cancel)
+    internal async Task PublishChanges(CancellationToken cancel)
     {
         var now = time.GetNow();
         await using var db = await contexts.CreateDbContextAsync(cancel);

@@ -21,7 +21,7 @@ public sealed class TimedEvents(
     ILogger<TimedEvents> log)
 {
     /// <summary>Publishes the events that are due, including final results.</summary>
-    public async Task PublishDue(CancellationToken cancel = default)
+    internal async Task PublishDue(CancellationToken cancel = default)
     {
         var now = time.GetNow();
         var graceCutoff = now - TypedAnswers.Grace;

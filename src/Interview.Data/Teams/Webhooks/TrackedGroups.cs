@@ -8,10 +8,10 @@ namespace Interview.Data.Teams.Webhooks;
 
 /// <summary>Keeps the groups that tracking systems show current.</summary>
 /// <remarks>A group moves with the passing score and with everyone else's results, although the score stays.</remarks>
-internal sealed class TrackedGroups(IDbContextFactory<InterviewDb> contexts, CohortCache cohorts, TimeProvider time)
+public sealed class TrackedGroups(IDbContextFactory<InterviewDb> contexts, CohortCache cohorts, TimeProvider time)
 {
     /// <summary>Returns the groups of final results that differ from what their tracking systems were told.</summary>
-    public async Task<Dictionary<Guid, ScoreGroup?>> ListChanged(Guid assessmentId, CancellationToken cancel)
+    internal async Task<Dictionary<Guid, ScoreGroup?>> ListChanged(Guid assessmentId, CancellationToken cancel)
     {
         await using var db = await contexts.CreateDbContextAsync(cancel);
         var changed = new Dictionary<Guid, ScoreGroup?>();
@@ -45,7 +45,7 @@ internal sealed class TrackedGroups(IDbContextFactory<InterviewDb> contexts, Coh
     }
 
     /// <summary>Tells a candidate's tracking system, unless it has no result yet, or another node was first.</summary>
-    public async Task Publish(InterviewDb db, Guid candidate, ScoreGroup? group)
+    internal async Task Publish(InterviewDb db, Guid candidate, ScoreGroup? group)
     {
         var query = db.Candidates.Where(row => row.Id == candidate);
 

@@ -14,7 +14,7 @@ namespace Interview.Playback.Narrators.Races;
 /// The scenario's own model has a fixed number of steps per client, which its facts, run links, and stored drill
 /// answers depend on. The widget's program has a card for each round trip instead, and no bookkeeping rows.
 /// </remarks>
-internal abstract class RaceNarrator : Narrator
+public abstract class RaceNarrator : Narrator
 {
     /// <summary>More than enough turns for any retries that the model does within a client's last step.</summary>
     private const int ExtraTurns = 8;

@@ -6,7 +6,7 @@ namespace Interview.Playback.Playground.Histories;
 /// <summary>The phone-width layout of contradictory operations, with one row each on a shared time axis.</summary>
 /// <param name="Rows">The operations in the order of their calls.</param>
 /// <remarks>Only the order of calls and returns matters, so they're evenly spaced.</remarks>
-internal sealed record ContradictionLayout(ImmutableArray<ContradictionRow> Rows)
+public sealed record ContradictionLayout(ImmutableArray<ContradictionRow> Rows)
 {
     public const int Width = 350;
     public const int BarHeight = 10;
@@ -51,4 +51,4 @@ internal sealed record ContradictionLayout(ImmutableArray<ContradictionRow> Rows
 /// <param name="From">Where its bar begins.</param>
 /// <param name="To">Where it ends.</param>
 /// <param name="Y">The upper edge of the bar.</param>
-internal sealed record ContradictionRow(string Words, bool IsCore, double From, double To, int Y);
+public sealed record ContradictionRow(string Words, bool IsCore, double From, double To, int Y);

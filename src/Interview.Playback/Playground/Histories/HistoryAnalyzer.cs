@@ -5,7 +5,7 @@ using Interview.Simulation.Histories.Sessions;
 namespace Interview.Playback.Playground.Histories;
 
 /// <summary>Parses a history and checks it against the consistency models.</summary>
-internal static class HistoryAnalyzer
+public static class HistoryAnalyzer
 {
     /// <summary>The verdicts for a history's text.</summary>
     /// <param name="text">A history in any form that the library reads.</param>

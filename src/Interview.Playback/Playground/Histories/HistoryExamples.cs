@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Playback.Playground.Histories;
 
 /// <summary>Sample histories, each of a different kind.</summary>
-internal static class HistoryExamples
+public static class HistoryExamples
 {
     public static readonly ImmutableArray<TryExample> All =
     [

@@ -17,7 +17,7 @@ public sealed class HistoryExcerpt
     /// <summary>Chooses the operations.</summary>
     /// <param name="report">The history and its verdicts.</param>
     /// <param name="from">The first one's number in the order of calls, from 1; null to show what's wrong.</param>
-    internal HistoryExcerpt(HistoryReport report, int? from)
+    public HistoryExcerpt(HistoryReport report, int? from)
     {
         var history = report.History;
         var byCall = Enumerable.Range(0, history.Length).OrderBy(item => history[item].Call).ToArray();
@@ -45,7 +45,7 @@ public sealed class HistoryExcerpt
     /// <summary>Each displayed operation's index in the full history.</summary>
     internal ImmutableArray<int> Indexes { get; }
 
-    internal HistoryMarks Marks { get; }
+    public HistoryMarks Marks { get; }
 
     private static int GetStart(HistoryReport report, int[] byCall)
     {

@@ -13,7 +13,7 @@ namespace Interview.Playback.Playground.Histories;
 /// Only the order of calls and returns matters, so time is stretched until every label fits its bar. Order is
 /// preserved, and at equal times a call precedes a return.
 /// </remarks>
-internal sealed record HistoryLayout(
+public sealed record HistoryLayout(
     double Width, int Height, ImmutableArray<HistoryClientRow> Rows, ImmutableArray<OperationBar> Bars)
 {
     public const int BarHeight = 28;
@@ -123,7 +123,7 @@ internal sealed record HistoryLayout(
 /// <summary>The row of a client.</summary>
 /// <param name="Client">Its name.</param>
 /// <param name="Top">Where it begins.</param>
-internal sealed record HistoryClientRow(string Client, int Top);
+public sealed record HistoryClientRow(string Client, int Top);
 
 /// <summary>The bar of an operation.</summary>
 /// <param name="Operation">Its index in the history.</param>
@@ -131,7 +131,7 @@ internal sealed record HistoryClientRow(string Client, int Top);
 /// <param name="Width">The distance from the call to the return.</param>
 /// <param name="Y">The upper edge.</param>
 /// <param name="Words">The bar's label.</param>
-internal sealed record OperationBar(int Operation, double X, double Width, int Y, string Words)
+public sealed record OperationBar(int Operation, double X, double Width, int Y, string Words)
 {
     /// <summary>The label's offset within the bar, after the mark.</summary>
     public const int TextStart = 30;

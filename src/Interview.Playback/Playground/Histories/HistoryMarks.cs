@@ -8,7 +8,7 @@ namespace Interview.Playback.Playground.Histories;
 /// <summary>
 /// The annotations on a history's operations: a position in a legal order, or a role in a contradiction.
 /// </summary>
-internal sealed class HistoryMarks
+public sealed class HistoryMarks
 {
     private readonly FrozenDictionary<int, HistoryMark> _marks;
 
@@ -20,7 +20,7 @@ internal sealed class HistoryMarks
     /// <summary>
     /// Creates marks for a subset of operations. Indexes and order numbers are relative to that subset.
     /// </summary>
-    public static HistoryMarks Of(HistoryReport report, ImmutableArray<int> shown)
+    internal static HistoryMarks Of(HistoryReport report, ImmutableArray<int> shown)
     {
         var indexes = shown.Index().ToDictionary(entry => entry.Item, entry => entry.Index);
         var marks = report.Linearizable.Outcome == Outcome.Legal
@@ -54,4 +54,4 @@ internal sealed class HistoryMarks
 /// <summary>A mark in the picture.</summary>
 /// <param name="Kind">What it means: <c>order</c>, <c>core</c> or <c>context</c>.</param>
 /// <param name="Sign">The displayed symbol or number.</param>
-internal sealed record HistoryMark(string Kind, string Sign);
+public sealed record HistoryMark(string Kind, string Sign);

@@ -8,7 +8,7 @@ namespace Interview.Playback.Playground.Histories;
 
 /// <summary>Narrates a history excerpt on the stage: one step per call and response, then the verdict.</summary>
 /// <remarks>Only the order of calls and answers counts, so the picture's clock is the step.</remarks>
-internal sealed class HistoryNarrator
+public sealed class HistoryNarrator
 {
     private const int ReadHue = 0;
     private const int WriteHue = 1;

@@ -6,7 +6,7 @@ using Interview.Simulation.Histories.Sessions;
 namespace Interview.Playback.Playground.Histories;
 
 /// <summary>Display text for a history's verdicts.</summary>
-internal static class HistoryVerdictText
+public static class HistoryVerdictText
 {
     /// <summary>The maximum number of operations or objects in a list.</summary>
     public const int MaxListed = 20;
@@ -88,7 +88,7 @@ internal static class HistoryVerdictText
         FormatWithTimes(operation, file.TimeOf);
 
     /// <summary>An operation on one line, omitting long timestamps.</summary>
-    public static string FormatShort(HistoryFile file, Operation<Request, string> operation) =>
+    internal static string FormatShort(HistoryFile file, Operation<Request, string> operation) =>
         file.TimeOf(operation.Call).Length > MaxShortTimestampLength
             ? $"{TryPageText.Truncate(operation.Client, 20)}: {HistoryLayout.FormatLabel(operation)}"
             : FormatOperation(operation);

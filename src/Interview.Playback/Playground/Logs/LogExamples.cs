@@ -5,7 +5,7 @@ using Interview.Simulation.Traces;
 namespace Interview.Playback.Playground.Logs;
 
 /// <summary>Sample logs for the playground.</summary>
-internal static class LogExamples
+public static class LogExamples
 {
     public static readonly ImmutableArray<TryExample> All =
     [

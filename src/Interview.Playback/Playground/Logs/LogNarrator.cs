@@ -8,7 +8,7 @@ namespace Interview.Playback.Playground.Logs;
 /// <summary>
 /// Narrates a log excerpt on the stage: one lane per process, and an arrow wherever a clock learns of new events.
 /// </summary>
-internal static class LogNarrator
+public static class LogNarrator
 {
     /// <summary>The most events that leave room for their numbers, even on a phone.</summary>
     private const int MaxNumberedEvents = 16;

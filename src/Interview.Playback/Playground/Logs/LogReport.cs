@@ -62,7 +62,7 @@ public sealed record LogReport(ImmutableArray<ShiVizLog> Runs, int Run, Trace Wh
     /// <param name="run">The number of the one to show, from 1.</param>
     /// <param name="from">The number of the first event to show, from 1.</param>
     /// <exception cref="FormatException">It is too large, or its clocks are impossible.</exception>
-    internal static LogReport Build(ImmutableArray<ShiVizLog> runs, int run, int from)
+    public static LogReport Build(ImmutableArray<ShiVizLog> runs, int run, int from)
     {
         var index = run >= 1 && run <= runs.Length ? run - 1 : 0;
         var log = runs[index];

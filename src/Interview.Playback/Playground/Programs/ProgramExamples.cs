@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Playback.Playground.Programs;
 
 /// <summary>Sample programs for the playground.</summary>
-internal static class ProgramExamples
+public static class ProgramExamples
 {
     public static readonly ImmutableArray<TryExample> All =
     [

@@ -14,17 +14,17 @@ namespace Interview.Playback.Playground.Programs;
 public sealed record ProgramReport(string Promise, RunTotals? Counts, int States, WidgetModel? Widget)
 {
     /// <summary>Whether the widget has a different number of orders.</summary>
-    internal bool CountsDiffer { get; private init; }
+    public bool CountsDiffer { get; private init; }
 
     /// <summary>What the counts leave open, if no order fails.</summary>
-    internal RaceCoverage Coverage { get; private init; } = RaceCoverage.Complete;
+    public RaceCoverage Coverage { get; private init; } = RaceCoverage.Complete;
 
     /// <summary>What <see cref="Counts"/> counts, in the singular.</summary>
-    internal string Noun { get; private init; } = "interleaving";
+    public string Noun { get; private init; } = "interleaving";
 
     /// <summary>Reads a program and tries every order. Only one that's too large to draw gets counts.</summary>
     /// <exception cref="FormatException">The text isn't a valid program; the message says where.</exception>
-    internal static ProgramReport Analyze(string text, string selection, CancellationToken cancel)
+    public static ProgramReport Analyze(string text, string selection, CancellationToken cancel)
     {
         if (ProgramWidget.Create(text, selection) is { } widget)
         {
@@ -40,7 +40,7 @@ public sealed record ProgramReport(string Promise, RunTotals? Counts, int States
     /// <param name="selection">The order and step that the widget shows.</param>
     /// <param name="cancel">Ends the count early, with the numbers unknown.</param>
     /// <exception cref="FormatException">The text isn't a valid program; the message says where.</exception>
-    internal static ProgramReport Analyze(string text, Counting counting, string selection, CancellationToken cancel)
+    public static ProgramReport Analyze(string text, Counting counting, string selection, CancellationToken cancel)
     {
         var system = new ProgramSystem(ProgramText.Parse(text), counting) { AbortsDeadlocks = true };
         var promise = system.Program.Promise.IsEmpty

@@ -5,7 +5,7 @@ using Interview.Simulation.Programs;
 namespace Interview.Playback.Playground.Programs;
 
 /// <summary>Creates the race widget for any program. Its URL carries the program, so no server stores it.</summary>
-internal static class ProgramWidget
+public static class ProgramWidget
 {
     public const string Route = "/try/programs";
 
@@ -20,7 +20,7 @@ internal static class ProgramWidget
         return CreateFrame(program, selection) is { } frame ? new(frame, url) : null;
     }
 
-    public static string GetUrl(string program, Counting counting = default)
+    internal static string GetUrl(string program, Counting counting = default)
     {
         var encoded = UrlTextCodec.Encode(program, MaxEncodedLength) ?? throw new FormatException(
             $"The program's link would be longer than {MaxEncodedLength} characters. Shorten its comments or labels.");

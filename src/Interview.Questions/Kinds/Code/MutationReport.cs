@@ -9,7 +9,7 @@ namespace Interview.Questions.Kinds.Code;
 /// <param name="Equivalent">The number of mutants that pass and are listed as equivalent.</param>
 /// <param name="Survivors">The mutants that pass and aren't listed with a reason.</param>
 /// <param name="StaleEntries">The exercise's entries that match no mutant that holds.</param>
-internal sealed record MutationReport(
+public sealed record MutationReport(
     int Killed, int Undecided, int Equivalent, IReadOnlyList<string> Survivors, IReadOnlyList<string> StaleEntries)
 {
     public static MutationReport Create(CodeQuestion exercise, CancellationToken cancel = default)

@@ -24,7 +24,7 @@ public abstract record DrillQuestion : Question
     /// <summary>The display names of the settings, for answers that are runs or settings.</summary>
     public SettingWords SettingWords { get; internal init; } = SettingWords.None;
 
-    internal PhraseReplacer Phrases { get; init; } = PhraseReplacer.None;
+    public PhraseReplacer Phrases { get; init; } = PhraseReplacer.None;
 
     /// <summary>The line of the file that says what is asked, from 1.</summary>
     internal int Line { get; }

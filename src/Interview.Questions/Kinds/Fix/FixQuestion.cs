@@ -40,7 +40,7 @@ public sealed record FixQuestion : DrillQuestion
     /// <inheritdoc/>
     public override RichText RightAnswer => JoinAlternatives(Drill.Fewest);
 
-    internal override bool IsFix => true;
+    public override bool IsFix => true;
 
     /// <inheritdoc/>
     public override void Prepare() => _ = Drill.Fewest;
@@ -87,7 +87,7 @@ public sealed record FixQuestion : DrillQuestion
     }
 
     /// <summary>Says what a wrong response leaves broken, without the simulator's working.</summary>
-    internal ImmutableArray<RichText> Summarize(string response)
+    public ImmutableArray<RichText> Summarize(string response)
     {
         var broken = Drill.Judge(GetPicked(response)).Broken
             .Select(verdict => RichText.Of(Phrases.Replace($"Still broken: {verdict.Invariant.Text}")))

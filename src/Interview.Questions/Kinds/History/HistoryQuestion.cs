@@ -38,7 +38,7 @@ public sealed record HistoryQuestion : DrillQuestion
 
     /// <summary>Determines whether a classification of the history is correct.</summary>
     /// <param name="word">The name of one of the drill's classifications.</param>
-    public bool IsRight(string word) => Drill.Finding.Right.Contains(word, StringComparer.Ordinal);
+    internal bool IsRight(string word) => Drill.Finding.Right.Contains(word, StringComparer.Ordinal);
 
     /// <inheritdoc/>
     public override ResponseReading Read(string submitted)

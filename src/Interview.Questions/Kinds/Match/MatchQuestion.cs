@@ -121,7 +121,7 @@ public sealed record MatchQuestion : Question
         return new RichText($"<table><tbody>{string.Concat(html)}</tbody></table>", string.Join('\n', plain));
     }
 
-    internal ImmutableArray<int?> ParseChosen(string response)
+    public ImmutableArray<int?> ParseChosen(string response)
     {
         RequireCanonical(response);
         return [.. response.Split(',').Select(ParseIndex)];

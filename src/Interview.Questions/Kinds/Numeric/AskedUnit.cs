@@ -7,7 +7,7 @@ namespace Interview.Questions.Kinds.Numeric;
 /// <param name="Name">The unit, such as <c>ms</c>, <c>%</c> or <c>million</c>; empty if there is none.</param>
 /// <param name="Asking">The question's wording, which an answer may repeat: <c>2,000 pages a second</c>.</param>
 /// <param name="Prompt">The whole prompt, which may be the only place that names a currency or a period.</param>
-internal sealed partial record AskedUnit(string Name, string Asking, string Prompt)
+public sealed partial record AskedUnit(string Name, string Asking, string Prompt)
 {
     private const RegexOptions Options = RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase
         | RegexOptions.CultureInvariant;
@@ -37,11 +37,11 @@ internal sealed partial record AskedUnit(string Name, string Asking, string Prom
     }
 
     /// <summary>Infers a number's unit from the words that follow it.</summary>
-    public static AskedUnit Before(string words, string prompt) =>
+    internal static AskedUnit Before(string words, string prompt) =>
         new(UnitPhrase.Parse(words).Words.Take(1).FirstOrDefault(IsKnown) ?? "", words, prompt);
 
     /// <summary>Whether a word is a unit of time or data, or one such as <c>%</c> or <c>million</c>.</summary>
-    public static bool IsKnown(string word) =>
+    internal static bool IsKnown(string word) =>
         Units.Seconds(word) is not null || Units.Factor(word) is not null || DataUnit.Parse(word) is not null;
 
     public NumberReading Read(string typed)

@@ -5,7 +5,7 @@ namespace Interview.Questions.Kinds.Numeric;
 /// <summary>A unit of data, such as <c>MB</c>, <c>GiB</c>, or <c>gigabits</c>.</summary>
 /// <param name="Power">1 for kilo, 2 for mega, and so on.</param>
 /// <param name="Bits">1 for bits, 8 for bytes, or null if lowercase leaves it open, as in <c>gb</c>.</param>
-internal sealed partial record DataUnit(int Power, bool IsBinary, int? Bits)
+public sealed partial record DataUnit(int Power, bool IsBinary, int? Bits)
 {
     private const string Prefixes = " kmgtpe";
 
@@ -27,7 +27,7 @@ internal sealed partial record DataUnit(int Power, bool IsBinary, int? Bits)
     }
 
     /// <summary>Converts a value. Engineers say "GB" for both 1,000 and 1,024 MB, so both results are listed.</summary>
-    public decimal[] Convert(decimal value, DataUnit target)
+    internal decimal[] Convert(decimal value, DataUnit target)
     {
         if (IsBinary != target.IsBinary)
         {

@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace Interview.Questions.Kinds.Numeric;
 
 /// <summary>Rewrites a typed answer so that it starts with its number: <c>R=4</c>, <c>$80</c>, <c>3h20m</c>.</summary>
-internal static partial class NumberPhrase
+public static partial class NumberPhrase
 {
     private const RegexOptions Options = RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase
         | RegexOptions.CultureInvariant;

@@ -6,7 +6,7 @@ namespace Interview.Questions.Kinds.Numeric;
 /// <param name="Values">The possible values, likeliest first. Empty if there's a problem.</param>
 /// <param name="IsFraction">Whether it's a quotient, and so wasn't rounded.</param>
 /// <param name="Problem">How to make it readable, or null.</param>
-internal sealed record NumberReading(ImmutableArray<decimal> Values, bool IsFraction = false, string? Problem = null)
+public sealed record NumberReading(ImmutableArray<decimal> Values, bool IsFraction = false, string? Problem = null)
 {
-    public static NumberReading Refuse(string problem) => new([], Problem: problem);
+    internal static NumberReading Refuse(string problem) => new([], Problem: problem);
 }

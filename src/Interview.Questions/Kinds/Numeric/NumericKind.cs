@@ -4,9 +4,9 @@ using Interview.Questions.Reading;
 namespace Interview.Questions.Kinds.Numeric;
 
 /// <summary>A number with a unit, how exact it must be, and the numbers of known misconceptions.</summary>
-internal sealed class NumericKind : FreeResponseKind<NumericQuestion>
+public sealed class NumericKind : FreeResponseKind<NumericQuestion>
 {
-    public const string KindName = "numeric";
+    internal const string KindName = "numeric";
 
     /// <summary>The maximum length of a typed number with its unit, in characters.</summary>
     public const int MaxLength = 40;

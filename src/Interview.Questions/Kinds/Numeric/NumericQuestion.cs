@@ -50,7 +50,7 @@ public sealed record NumericQuestion : Question
     /// <summary>The name of the scenario setting that the answer is a value for, if any.</summary>
     internal string? AnswerSetting { get; init; }
 
-    internal override bool IsFix => AnswerSetting is not null;
+    public override bool IsFix => AnswerSetting is not null;
 
     /// <inheritdoc/>
     public override ResponseReading Read(string submitted)

@@ -14,7 +14,7 @@ public sealed record Quantity(decimal Value, string Unit)
     public override string ToString() => Format(Digits);
 
     /// <summary>Formats for display, with thousands separators and no space before <c>%</c>.</summary>
-    internal string ToText() => Format(GroupedDigits).Replace(" %", "%", StringComparison.Ordinal);
+    public string ToText() => Format(GroupedDigits).Replace(" %", "%", StringComparison.Ordinal);
 
     /// <summary>Determines whether two numbers differ by at most this quantity.</summary>
     /// <remarks>The values are halved because their difference could overflow a decimal.</remarks>

@@ -4,7 +4,7 @@ namespace Interview.Questions.Kinds.Numeric;
 
 /// <summary>The words after a number, split from the period of a rate: <c>pages a second</c>, <c>MB/s</c>.</summary>
 /// <param name="Periods">The full names of the periods, such as <c>second</c>.</param>
-internal sealed partial record UnitPhrase(string[] Words, string[] Periods)
+public sealed partial record UnitPhrase(string[] Words, string[] Periods)
 {
     private const RegexOptions Options = RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase
         | RegexOptions.CultureInvariant;
@@ -18,7 +18,7 @@ internal sealed partial record UnitPhrase(string[] Words, string[] Periods)
         return new UnitPhrase([.. words], [.. periods]);
     }
 
-    public bool Contains(string word) =>
+    internal bool Contains(string word) =>
         Words.Any(own => Units.Singular(own).Equals(Units.Singular(word), StringComparison.OrdinalIgnoreCase));
 
     private static string GetPeriodName(string period) => period.ToLowerInvariant() switch

@@ -3,10 +3,10 @@ using System.Collections.Frozen;
 namespace Interview.Questions.Kinds.Numeric;
 
 /// <summary>The words that may follow a number, and what they stand for.</summary>
-internal static class Units
+public static class Units
 {
     /// <summary>The size of one percent.</summary>
-    public const decimal Percent = 0.01m;
+    internal const decimal Percent = 0.01m;
 
     private static readonly FrozenDictionary<string, decimal> Durations = Table(
         (1e-9m, ["ns", "nanosecond"]),
@@ -55,7 +55,7 @@ internal static class Units
     public static decimal? Factor(string word) => Find(Factors, word);
 
     /// <summary>Whether two texts name one unit. Case counts only where it tells bits from bytes.</summary>
-    public static bool AreSame(string typed, string unit)
+    internal static bool AreSame(string typed, string unit)
     {
         var typedSymbol = Symbol(typed);
         var unitSymbol = Symbol(unit);
@@ -69,7 +69,7 @@ internal static class Units
     }
 
     /// <summary>Removes a plural suffix, except from words as short as <c>ms</c>.</summary>
-    public static string Singular(string word)
+    internal static string Singular(string word)
     {
         if (word.EndsWith("ies", StringComparison.OrdinalIgnoreCase))
         {

@@ -10,7 +10,7 @@ namespace Interview.Questions.Kinds.Numeric;
 /// <param name="Values">The possible values, likeliest first, or empty if the separators are invalid.</param>
 /// <param name="IsFraction">Whether it is a quotient, and so wasn't rounded.</param>
 /// <param name="Rest">What follows, such as <c>k</c> or <c>ms</c>.</param>
-internal sealed partial record WrittenNumber(ImmutableArray<decimal> Values, bool IsFraction, string Rest)
+public sealed partial record WrittenNumber(ImmutableArray<decimal> Values, bool IsFraction, string Rest)
 {
     private const RegexOptions Options = RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase
         | RegexOptions.CultureInvariant;
@@ -53,7 +53,7 @@ internal sealed partial record WrittenNumber(ImmutableArray<decimal> Values, boo
     }
 
     /// <summary>Whether a word is a number.</summary>
-    public static bool IsNumber(string word) => Words.Contains(word, StringComparer.OrdinalIgnoreCase);
+    internal static bool IsNumber(string word) => Words.Contains(word, StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Converts a number to plain digits, and strips filler such as "about".</summary>
     private static string InDigits(string text)

@@ -45,7 +45,7 @@ public sealed record OpenQuestion : Question
     public override RichText RightAnswer => ModelAnswer;
 
     /// <summary>Whether its author wrote the rubric. If not, it has one generic point.</summary>
-    internal bool HasRubric { get; init; }
+    public bool HasRubric { get; init; }
 
     /// <summary>Combines the checked rubric points and the answer text into a submission.</summary>
     /// <param name="found">The comma-separated indexes of the checked points. May be empty.</param>

@@ -133,7 +133,7 @@ public sealed record OrderQuestion : Question
     private ResponseReading AskForAllPositions() =>
         new(Response: null, $"Give every step a position from 1 to {Steps.Length}.");
 
-    internal ImmutableArray<int> ParseIndexes(string response)
+    public ImmutableArray<int> ParseIndexes(string response)
     {
         RequireCanonical(response);
         return [.. response.Split(',').Select(text => ParseIndex(text)!.Value)];

@@ -8,11 +8,11 @@ public sealed record StepPairs(ImmutableArray<(int Earlier, int Later)> All)
 {
     /// <summary>Returns the pairs that are out of order.</summary>
     /// <param name="indexes">The place of each step.</param>
-    internal ImmutableArray<(int Earlier, int Later)> FindViolations(ImmutableArray<int> indexes) =>
+    public ImmutableArray<(int Earlier, int Later)> FindViolations(ImmutableArray<int> indexes) =>
         [.. All.Where(pair => indexes[pair.Earlier] > indexes[pair.Later])];
 
     /// <summary>Counts the orders that keep every pair.</summary>
-    internal int CountOrders(int steps)
+    public int CountOrders(int steps)
     {
         // For each set of steps, as bits, the number of valid ways to put those steps first.
         var counts = new int[1 << steps];

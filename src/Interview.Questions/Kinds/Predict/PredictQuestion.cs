@@ -35,7 +35,7 @@ public sealed record PredictQuestion : DrillQuestion
     public PredictDrill Drill { get; }
 
     /// <summary>The outcomes to choose from: the drill's, or those of them that the prompt allows.</summary>
-    internal ImmutableArray<string> Choices { get; init; } = [];
+    public ImmutableArray<string> Choices { get; init; } = [];
 
     /// <inheritdoc/>
     public override int MostTries =>

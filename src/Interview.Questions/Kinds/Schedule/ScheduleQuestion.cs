@@ -31,7 +31,7 @@ public sealed record ScheduleQuestion : DrillQuestion
         ? RunDescriber.Describe(Drill, run, this)
         : RichText.Of("None is known.");
 
-    internal override bool IsFix => Drill is SettingsDrill;
+    public override bool IsFix => Drill is SettingsDrill;
 
     /// <inheritdoc/>
     public override void Prepare() => RunGrader.Prepare(Drill);

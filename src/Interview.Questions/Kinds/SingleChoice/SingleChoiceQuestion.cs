@@ -24,7 +24,7 @@ public sealed record SingleChoiceQuestion : ChoiceQuestion
     /// <summary>For each option, the scenario settings that it changes, as a query. Usually empty.</summary>
     internal ImmutableArray<string> OptionSettings { get; init; } = [];
 
-    internal override bool IsFix
+    public override bool IsFix
     {
         get
         {

@@ -5,7 +5,7 @@ namespace Interview.Questions.Scripts.Matching;
 
 /// <summary>The linear algebra for training and running the <see cref="Classifier"/>.</summary>
 /// <remarks>System.Numerics.Tensors has no Cholesky factorization, and no dot product with bytes.</remarks>
-internal static class Algebra
+public static class Algebra
 {
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static float Dot(ReadOnlySpan<float> left, ReadOnlySpan<float> right)
@@ -46,7 +46,7 @@ internal static class Algebra
     }
 
     /// <summary>Replaces the lower triangle of a positive definite matrix by its Cholesky factor.</summary>
-    public static void Factor(float[][] rows)
+    internal static void Factor(float[][] rows)
     {
         foreach (var row in rows)
         {

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Questions.Scripts.Matching;
 
 /// <summary>Classifies one question's intent from trained examples and key phrases.</summary>
-internal sealed class IntentFinder
+public sealed class IntentFinder
 {
     // These weights were fitted by logistic regression on 1,000 questions that were held out at the time.
     private const double ExampleWeight = 17;
@@ -55,11 +55,11 @@ internal sealed class IntentFinder
     }
 
     /// <summary>Returns a text's distinct stems, excluding stop words.</summary>
-    public string[] GetContentStems(string text) =>
+    internal string[] GetContentStems(string text) =>
         [.. _vocabulary.Read(text).Except(Stems.StopWords, StringComparer.Ordinal)];
 
     /// <summary>Returns each intent's probability, highest first. A null intent means no match.</summary>
-    public ImmutableArray<(Intent? Intent, double Chance)> GetProbabilities(string question)
+    internal ImmutableArray<(Intent? Intent, double Chance)> GetProbabilities(string question)
     {
         var features = ExtractFeatures(_vocabulary.CorrectTypos(question));
         var exampleScores = _classifier.Score(features);

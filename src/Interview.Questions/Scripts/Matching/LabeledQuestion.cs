@@ -7,10 +7,10 @@ namespace Interview.Questions.Scripts.Matching;
 /// <param name="Mock">The slug of the mock.</param>
 /// <param name="Question">What the candidate says.</param>
 /// <param name="Expected">An id, <c>none</c>, <c>a+b</c> for both, or <c>a/b</c> for either, the better first.</param>
-internal sealed record LabeledQuestion(int Line, string Mock, string Question, string Expected)
+public sealed record LabeledQuestion(int Line, string Mock, string Question, string Expected)
 {
     /// <summary>The label for a question that matches no intent.</summary>
-    public const string None = "none";
+    internal const string None = "none";
 
     /// <summary>The acceptable responses, each as a set of intent IDs.</summary>
     public ImmutableArray<string[]> Ways =>
@@ -51,7 +51,7 @@ internal sealed record LabeledQuestion(int Line, string Mock, string Question, s
 }
 
 /// <summary>The result of testing the matcher on a labeled question.</summary>
-internal enum MatcherOutcome
+public enum MatcherOutcome
 {
     /// <summary>It got its answer, or none if none fits.</summary>
     Right,

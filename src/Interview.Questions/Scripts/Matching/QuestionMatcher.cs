@@ -6,7 +6,7 @@ namespace Interview.Questions.Scripts.Matching;
 /// Decides whether to answer, clarify, or pass on each question in a message. Answering the wrong question is the worst
 /// outcome, so it asks for clarification when unsure.
 /// </summary>
-internal sealed class QuestionMatcher(IntentFinder finder, Intent? summary)
+public sealed class QuestionMatcher(IntentFinder finder, Intent? summary)
 {
     /// <summary>The minimum probability for answering an intent.</summary>
     private const double AnswerThreshold = 0.85;
@@ -29,7 +29,7 @@ internal sealed class QuestionMatcher(IntentFinder finder, Intent? summary)
     /// <summary>The stems that refer to the previous question when they appear alone.</summary>
     private static readonly string[] BareFollowUpStems = ["how-many", "how-long", "how-big", "how-much", "what-if"];
 
-    public Understanding Understand(string message, string before)
+    internal Understanding Understand(string message, string before)
     {
         var whole = new Utterance(message);
         if (summary is not null && IsSummary(whole))

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Questions.Scripts.Matching;
 
 /// <summary>A mock interview's vocabulary, which corrects typos and maps synonyms to one stem.</summary>
-internal sealed class Vocabulary
+public sealed class Vocabulary
 {
     private const int MaxSynonymWords = 5;
     private const int MinTypoLength = 4;
@@ -48,7 +48,7 @@ internal sealed class Vocabulary
         Stems.Word.Replace(text.ToLowerInvariant().Replace('’', '\''), word => CorrectWord(word.Value));
 
     /// <summary>Stems a text and replaces synonyms, longest match first, with their group's first entry.</summary>
-    public string[] Read(string text)
+    internal string[] Read(string text)
     {
         var words = Stems.SplitWords(text);
         var stems = Array.ConvertAll(words, Stems.Stem);

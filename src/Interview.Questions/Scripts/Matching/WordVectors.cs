@@ -8,9 +8,9 @@ namespace Interview.Questions.Scripts.Matching;
 /// The word and subword embeddings in <c>interviewer/vectors.bin</c>. The file has one word per line, a blank line, and
 /// then a 32-bit float scale and 128 signed bytes per word.
 /// </summary>
-internal sealed partial class WordVectors
+public sealed partial class WordVectors
 {
-    public const int Size = 128;
+    internal const int Size = 128;
 
     private const int EntrySize = sizeof(float) + Size;
     private const int MaxPieceLength = 20;
@@ -24,10 +24,10 @@ internal sealed partial class WordVectors
     }
 
     /// <summary>An empty set of embeddings.</summary>
-    public static WordVectors None { get; } = new([]);
+    internal static WordVectors None { get; } = new([]);
 
     /// <summary>Parses the file, or returns null if its format is invalid.</summary>
-    public static WordVectors? Read(byte[] file)
+    internal static WordVectors? Read(byte[] file)
     {
         var end = file.AsSpan().IndexOf("\n\n"u8);
         if (end < 0)
@@ -52,7 +52,7 @@ internal sealed partial class WordVectors
     }
 
     /// <summary>Determines whether a whole word has an embedding.</summary>
-    public bool Has(string word) => _entryOffsets.ContainsKey(word);
+    internal bool Has(string word) => _entryOffsets.ContainsKey(word);
 
     /// <summary>Returns the normalized sum of a text's word vectors, or zeros if no word is known.</summary>
     public float[] Embed(string text)

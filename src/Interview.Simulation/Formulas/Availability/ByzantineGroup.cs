@@ -6,7 +6,7 @@ namespace Interview.Simulation.Formulas.Availability;
 /// nodes are needed even if messages are signed: G. Bracha, S. Toueg, "Asynchronous Consensus and Broadcast
 /// Protocols", JACM 32(4), 1985.
 /// </remarks>
-public sealed record ByzantineGroup
+internal sealed record ByzantineGroup
 {
     /// <summary>The maximum supported number of nodes.</summary>
     public const int MostNodes = 1000;

@@ -11,7 +11,7 @@ namespace Interview.Simulation.Formulas.Availability;
 public sealed record MajorityGroup
 {
     /// <summary>The maximum supported number of nodes.</summary>
-    public const int MostNodes = 99;
+    internal const int MostNodes = 99;
 
     /// <summary>Creates a group with the given number of voting nodes.</summary>
     /// <param name="nodes">The number of voting nodes; from 1 to 99.</param>
@@ -60,7 +60,7 @@ public sealed record MajorityGroup
     /// <param name="node">The chance, from 0 to 1, that one node is up.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="node"/> is outside 0 to 1.</exception>
     /// <remarks>The upper tail of the binomial distribution.</remarks>
-    public Explained<double> Availability(double node)
+    internal Explained<double> Availability(double node)
     {
         var chance = Required.Within(node, 0, 1);
         var majority = Majority;
@@ -89,7 +89,7 @@ public sealed record MajorityGroup
     /// <param name="node">The chance, from 0 to 1, that one node is up.</param>
     /// <param name="trials">The number of trials; at least 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
-    public Estimate SampleAvailability(double node, int trials, Xoshiro256 random)
+    internal Estimate SampleAvailability(double node, int trials, Xoshiro256 random)
     {
         var chance = Required.Within(node, 0, 1);
         var majority = Majority.Value;

@@ -7,7 +7,7 @@ namespace Interview.Simulation.Formulas.Caching;
 /// A. Vattani, F. Chierichetti, K. Lowenstein, "Optimal Probabilistic Cache Stampede Prevention", VLDB 2015: a request
 /// renews the value when now - beta x delta x ln(random) reaches the expiry. Requests need not know of each other.
 /// </remarks>
-public sealed record EarlyRefresh
+internal sealed record EarlyRefresh
 {
     /// <summary>Creates an early refresh policy.</summary>
     /// <param name="computeSeconds">The time to recompute the cached value (delta), in seconds; greater than 0.</param>

@@ -12,7 +12,7 @@ namespace Interview.Simulation.Formulas.Caching;
 /// <param name="Rule">The early refresh policy.</param>
 /// <param name="Rate">The number of requests per second; from 1 to 10,000.</param>
 /// <param name="LifeSeconds">The cached value's TTL in seconds; from 0.001 to 3600.</param>
-public sealed record EarlyRefreshes(EarlyRefresh Rule, int Rate, double LifeSeconds)
+internal sealed record EarlyRefreshes(EarlyRefresh Rule, int Rate, double LifeSeconds)
 {
     /// <summary>Early requests whose combined refresh probability is below this are ignored.</summary>
     private const double Negligible = 1e-7;

@@ -3,7 +3,7 @@ using Interview.Simulation.Kernel;
 namespace Interview.Simulation.Formulas.Caching;
 
 /// <summary>Models how TTL jitter spreads out the expiration of keys that were cached at the same time.</summary>
-public sealed record ExpirySpread
+internal sealed record ExpirySpread
 {
     /// <summary>Creates a TTL jitter model.</summary>
     /// <param name="keys">How many were stored together; from 1 to 100,000,000.</param>

@@ -4,7 +4,7 @@ namespace Interview.Simulation.Formulas.Caching;
 /// <remarks>
 /// R. Nishtala et al., "Scaling Memcache at Facebook", NSDI 2013, section 3.2.1 ("thundering herds").
 /// </remarks>
-public static class Stampede
+internal static class Stampede
 {
     /// <summary>Returns the number of requests that miss the cache before the first recomputation finishes.</summary>
     /// <param name="rate">The requests per second, evenly spaced from expiration; from 1 to 1,000,000.</param>

@@ -7,7 +7,7 @@ namespace Interview.Simulation.Formulas.Detection;
 /// M. Mitzenmacher, "The Power of Two Choices in Randomized Load Balancing", 2001. A dead server fails immediately, so
 /// it always looks idle and wins every comparison. With two choices, it attracts twice its share.
 /// </remarks>
-public static class DeadServer
+internal static class DeadServer
 {
     private const int DeadIndex = 0;
 

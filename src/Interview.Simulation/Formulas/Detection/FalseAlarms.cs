@@ -3,7 +3,7 @@ using System.Numerics;
 namespace Interview.Simulation.Formulas.Detection;
 
 /// <summary>Calculates how often a detector that counts missed heartbeats wrongly suspects a healthy node.</summary>
-public static class FalseAlarms
+internal static class FalseAlarms
 {
     /// <summary>The maximum supported threshold of consecutive missed heartbeats.</summary>
     public const int MostMissed = 100;

@@ -11,7 +11,7 @@ namespace Interview.Simulation.Formulas.Detection;
 /// synchronous. A node picks distinct peers, never itself, and never stops gossiping. With push-pull, uninformed nodes
 /// also query peers, and learn from any that were informed at the start of the round. Each contact fails independently.
 /// </remarks>
-public sealed record Gossip
+internal sealed record Gossip
 {
     /// <summary>The maximum number of nodes. The exact computation takes cubic time.</summary>
     public const int MostNodes = 512;
@@ -131,7 +131,7 @@ public sealed record Gossip
 }
 
 /// <summary>The contacts of one round: those that informed a node, and those that brought no news.</summary>
-internal sealed record GossipRound(ImmutableArray<Learning> Learned, ImmutableArray<(int Caller, int Peer)> Wasted);
+public sealed record GossipRound(ImmutableArray<Learning> Learned, ImmutableArray<(int Caller, int Peer)> Wasted);
 
 /// <summary>A transfer of the rumor to a previously uninformed node.</summary>
 /// <param name="From">The zero-based index of the source node.</param>

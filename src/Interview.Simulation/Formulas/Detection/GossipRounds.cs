@@ -4,7 +4,7 @@ namespace Interview.Simulation.Formulas.Detection;
 /// The exact distribution of the rounds that gossip needs to reach every node, computed by dynamic programming.
 /// </summary>
 /// <remarks>The number of informed nodes is a nondecreasing Markov chain.</remarks>
-public sealed class GossipRounds
+internal sealed class GossipRounds
 {
     private readonly Gossip _group;
     private readonly double[][] _rows;

@@ -8,7 +8,7 @@ namespace Interview.Simulation.Formulas.Detection;
 /// N. Hayashibara et al., "The phi Accrual Failure Detector", SRDS 2004, section 4. If intervals follow the assumed
 /// distribution, the false positive rate is 1 in 10 at phi 1, and 1 in 100 million at phi 8.
 /// </remarks>
-public static class PhiAccrual
+internal static class PhiAccrual
 {
     /// <summary>
     /// Returns the time without a heartbeat at which phi reaches a threshold, assuming exponentially distributed

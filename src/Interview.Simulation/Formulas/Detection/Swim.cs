@@ -5,7 +5,7 @@ namespace Interview.Simulation.Formulas.Detection;
 /// A. Das, I. Gupta, A. Motivala, "SWIM", DSN 2002, section 3.1. Each of the n - 1 live members pings one of its n - 1
 /// peers. No messages are lost, so any ping to the dead member detects the failure.
 /// </remarks>
-public static class Swim
+internal static class Swim
 {
     /// <summary>The maximum number of members.</summary>
     public const int MostMembers = 1_000_000;

@@ -9,7 +9,7 @@ namespace Interview.Simulation.Formulas.Elections;
 /// J. Ousterhout, USENIX ATC 2014, section 5.2. The gap between the two earliest of n uniform draws exceeds d with the
 /// chance (1 - d/w)^n: H. A. David, H. N. Nagaraja, "Order Statistics", 3rd edition, 2003, section 6.4.
 /// </remarks>
-public sealed record ElectionTimeouts
+internal sealed record ElectionTimeouts
 {
     /// <summary>The maximum supported number of servers.</summary>
     public const int MostServers = 1000;

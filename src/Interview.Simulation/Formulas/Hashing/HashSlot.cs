@@ -14,13 +14,13 @@ public static class HashSlot
 
     /// <summary>Returns a key's slot, from 0 to 16,383.</summary>
     /// <param name="key">The key; keys with the same hash tag share a slot.</param>
-    public static int Of(string key) => Crc16(Encoding.UTF8.GetBytes(Hashed(key))) % Count;
+    internal static int Of(string key) => Crc16(Encoding.UTF8.GetBytes(Hashed(key))) % Count;
 
     /// <summary>
     /// Returns the part of a key that is hashed: the text between the first <c>{</c> and the next <c>}</c> if it isn't
     /// empty; otherwise the whole key.
     /// </summary>
-    public static string Hashed(string key)
+    internal static string Hashed(string key)
     {
         var open = key.IndexOf('{', StringComparison.Ordinal);
         if (open < 0)
@@ -33,7 +33,7 @@ public static class HashSlot
     }
 
     /// <summary>Computes CRC-16/XMODEM: polynomial 0x1021, initial value 0, no reflection, no final XOR.</summary>
-    public static ushort Crc16(ReadOnlySpan<byte> bytes)
+    internal static ushort Crc16(ReadOnlySpan<byte> bytes)
     {
         const int Polynomial = 0x1021;
         var remainder = 0;

@@ -8,7 +8,7 @@ namespace Interview.Simulation.Formulas.Hashing;
 /// D. Karger et al., STOC 1997, for the ring. With v random points for each of N nodes the arcs are uniform spacings
 /// (R. Pyke, "Spacings", JRSS B 27(3), 1965), so a node's share has a beta distribution.
 /// </remarks>
-public static class HashingExpectation
+internal static class HashingExpectation
 {
     /// <summary>The maximum supported number of nodes.</summary>
     public const int MostNodes = 10_000;

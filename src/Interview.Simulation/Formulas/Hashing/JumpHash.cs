@@ -5,7 +5,7 @@ namespace Interview.Simulation.Formulas.Hashing;
 /// J. Lamping, E. Veach, "A Fast, Minimal Memory, Consistent Hash Algorithm", 2014. With n + 1 buckets a key stays or
 /// jumps to the new one, with chance 1/(n+1). Buckets are added and removed at the end only.
 /// </remarks>
-public static class JumpHash
+internal static class JumpHash
 {
     /// <summary>The multiplier of the paper's linear congruential generator, which the key seeds.</summary>
     private const ulong Multiplier = 2862933555777941757;

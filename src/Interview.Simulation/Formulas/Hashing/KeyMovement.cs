@@ -8,7 +8,7 @@ namespace Interview.Simulation.Formulas.Hashing;
 /// <param name="Needless">The number of keys that moved between nodes other than the added or removed node.</param>
 /// <param name="Given">The number of keys that each node lost, by node index.</param>
 /// <param name="Received">The number of keys that each node gained, by node index.</param>
-public sealed record KeyMovement(
+internal sealed record KeyMovement(
     int Keys, int Moved, int Needless, ImmutableArray<int> Given, ImmutableArray<int> Received)
 {
     /// <summary>The share of keys that moved, from 0 to 1.</summary>

@@ -7,7 +7,7 @@ namespace Interview.Simulation.Formulas.Hashing;
 /// D. Eisenbud et al., "Maglev: A Fast and Reliable Software Network Load Balancer", NSDI 2016, section 3.4. Shares
 /// differ by at most one slot; a lost backend moves its own slots and, unlike on a ring, a few others.
 /// </remarks>
-public static class MaglevTable
+internal static class MaglevTable
 {
     private const int FreeSlot = -1;
 

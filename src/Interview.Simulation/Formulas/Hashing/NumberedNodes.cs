@@ -4,7 +4,7 @@ using Interview.Simulation.Kernel;
 namespace Interview.Simulation.Formulas.Hashing;
 
 /// <summary>Creates functions that map a key to a zero-based node index.</summary>
-public static class NumberedNodes
+internal static class NumberedNodes
 {
     /// <summary>A prime that allows about 100 entries per node, as section 3.4 of the Maglev paper advises.</summary>
     private const int MaglevEntries = 10_007;

@@ -8,7 +8,7 @@ namespace Interview.Simulation.Formulas.Hashing;
 /// </summary>
 /// <param name="Owners">For each slot the index of its node.</param>
 /// <param name="Nodes">The number of nodes; at least 1.</param>
-public sealed record SlotTable(ImmutableArray<int> Owners, int Nodes)
+internal sealed record SlotTable(ImmutableArray<int> Owners, int Nodes)
 {
     /// <summary>Creates a table of contiguous slot ranges whose sizes differ by at most one.</summary>
     /// <param name="slots">How many slots; from 1 to 65,536.</param>

@@ -10,7 +10,7 @@ namespace Interview.Simulation.Formulas.Leases;
 public sealed record Lease(int TtlMs, long GrantedAtMs)
 {
     /// <summary>The maximum TTL in milliseconds: about 11 days.</summary>
-    public const int MostMs = 1_000_000_000;
+    internal const int MostMs = 1_000_000_000;
 
     /// <summary>How long a grant or renewal is good for, in milliseconds; from 1 to 10^9.</summary>
     public int TtlMs { get; } = Required.Within(TtlMs, 1, MostMs, nameof(TtlMs));
@@ -26,7 +26,7 @@ public sealed record Lease(int TtlMs, long GrantedAtMs)
     /// The start of the pause, in milliseconds. A renewal due at exactly that time is missed.
     /// </param>
     /// <remarks>Renewal times are rounded down to whole milliseconds.</remarks>
-    public Lease RenewedUntil(long pausedFromMs)
+    internal Lease RenewedUntil(long pausedFromMs)
     {
         var renewals = Math.Max(0, pausedFromMs - GrantedAtMs) * 3 / TtlMs;
         while (renewals > 0 && RenewalAt(renewals) >= pausedFromMs)
@@ -40,5 +40,5 @@ public sealed record Lease(int TtlMs, long GrantedAtMs)
 
     /// <summary>Returns the time of the kth renewal in milliseconds, at one renewal per third of the TTL.</summary>
     /// <param name="k">Which renewal; 0 is the grant.</param>
-    public long RenewalAt(long k) => GrantedAtMs + (k * TtlMs / 3);
+    internal long RenewalAt(long k) => GrantedAtMs + (k * TtlMs / 3);
 }

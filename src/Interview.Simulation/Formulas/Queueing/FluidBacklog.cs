@@ -128,7 +128,7 @@ public sealed record FluidBacklog
     /// <summary>Returns the queue length at a given time.</summary>
     /// <param name="seconds">The seconds since the burst began; from 0, and finite.</param>
     /// <exception cref="ArgumentOutOfRangeException">The time is outside its range.</exception>
-    public double WaitingAt(double seconds)
+    internal double WaitingAt(double seconds)
     {
         Required.NotNegative(seconds);
         var burstExcess = Math.Min(seconds, BurstSeconds) * Growth.Value;

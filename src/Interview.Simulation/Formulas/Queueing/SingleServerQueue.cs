@@ -5,7 +5,7 @@ namespace Interview.Simulation.Formulas.Queueing;
 /// L. Kleinrock, "Queueing Systems, Volume 1", 1975, section 3.2; time in system is exponential with rate mu - lambda.
 /// Times and rates use the same unit: per-second rates give times in seconds.
 /// </remarks>
-public sealed record SingleServerQueue
+internal sealed record SingleServerQueue
 {
     /// <summary>Creates an M/M/1 queue model.</summary>
     /// <param name="arrivalRate">The arrivals per unit of time (lambda); greater than 0.</param>

@@ -15,7 +15,7 @@ namespace Interview.Simulation.Formulas.Quorums;
 public sealed record QuorumPropagation(QuorumSystem System, double MeanDelayMs)
 {
     /// <summary>The maximum delay or time in milliseconds: about 11 days.</summary>
-    public const double MostMs = 1e9;
+    internal const double MostMs = 1e9;
 
     private const int MaxExplainedTerms = 3;
 
@@ -27,7 +27,7 @@ public sealed record QuorumPropagation(QuorumSystem System, double MeanDelayMs)
     /// </summary>
     /// <param name="readMs">The milliseconds from the acknowledgment to the read (t); from 0 to 10^9.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="readMs"/> is outside its range.</exception>
-    public double ReachedBy(double readMs)
+    internal double ReachedBy(double readMs)
     {
         Required.Within(readMs, 0, MostMs);
         return MeanDelayMs == 0 ? 1 : 1 - Math.Exp(-readMs / MeanDelayMs);
@@ -36,7 +36,7 @@ public sealed record QuorumPropagation(QuorumSystem System, double MeanDelayMs)
     /// <summary>Returns the probability that a read misses a write, a given time after its acknowledgment.</summary>
     /// <param name="readMs">The milliseconds from the acknowledgment to the read (t); from 0 to 10^9.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="readMs"/> is outside its range.</exception>
-    public Explained<double> Miss(double readMs)
+    internal Explained<double> Miss(double readMs)
     {
         var reached = ReachedBy(readMs);
         var others = System.Replicas - System.WriteQuorum;
@@ -57,7 +57,7 @@ public sealed record QuorumPropagation(QuorumSystem System, double MeanDelayMs)
     /// <summary>Estimates by simulation the probability that a read misses an acknowledged write.</summary>
     /// <param name="readMs">The milliseconds from the acknowledgment to the read (t); from 0 to 10^9.</param>
     /// <param name="trials">The number of trials; at least 1.</param>
-    public Estimate SampleMiss(double readMs, int trials, Xoshiro256 random) => SampleMiss(readMs, 1, trials, random);
+    internal Estimate SampleMiss(double readMs, int trials, Xoshiro256 random) => SampleMiss(readMs, 1, trials, random);
 
     /// <summary>
     /// Estimates by simulation the probability that a read misses all of several versions, each of which has propagated
@@ -67,7 +67,7 @@ public sealed record QuorumPropagation(QuorumSystem System, double MeanDelayMs)
     /// <param name="versions">How many versions; from 1 to 100.</param>
     /// <param name="trials">The number of trials; at least 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
-    public Estimate SampleMiss(double readMs, int versions, int trials, Xoshiro256 random)
+    internal Estimate SampleMiss(double readMs, int versions, int trials, Xoshiro256 random)
     {
         Required.Within(versions, 1, QuorumStaleness.MostVersions);
         var reached = ReachedBy(readMs);

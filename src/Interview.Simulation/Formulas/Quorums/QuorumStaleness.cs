@@ -9,7 +9,7 @@ namespace Interview.Simulation.Formulas.Quorums;
 /// P. Bailis et al., "Probabilistically Bounded Staleness for Practical Partial Quorums", VLDB 2012, section 3. Every
 /// read set and the write set of every version are drawn independently, each set of its size equally likely.
 /// </remarks>
-public static class QuorumStaleness
+internal static class QuorumStaleness
 {
     /// <summary>The maximum supported number of versions.</summary>
     public const int MostVersions = 100;

@@ -2,7 +2,7 @@ namespace Interview.Simulation.Formulas.RateLimiting;
 
 /// <summary>A fixed window rate limiter, whose counter resets at every multiple of the window length.</summary>
 /// <remarks>Twice the limit can pass around a boundary: at the end of one window and the start of the next.</remarks>
-public sealed record FixedWindow : IRateLimiter
+internal sealed record FixedWindow : IRateLimiter
 {
     private long _window;
     private int _count;

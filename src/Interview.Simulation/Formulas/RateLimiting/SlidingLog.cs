@@ -6,7 +6,7 @@ namespace Interview.Simulation.Formulas.RateLimiting;
 /// An exact sliding window rate limiter, which stores the time of every request admitted in the window.
 /// </summary>
 /// <remarks>An entry expires after one full window, so no interval of that length exceeds the limit.</remarks>
-public sealed record SlidingLog : IRateLimiter
+internal sealed record SlidingLog : IRateLimiter
 {
     private ImmutableQueue<Passed> _log = [];
     private int _count;

@@ -7,7 +7,7 @@ namespace Interview.Simulation.Formulas.RateLimiting;
 /// It starts full, so in any time T at most burst + rate x T requests pass. Tokens are counted in parts of
 /// 1 / <see cref="PeriodMs"/>, so that no refill is ever rounded.
 /// </remarks>
-public sealed record TokenBucket : IRateLimiter
+internal sealed record TokenBucket : IRateLimiter
 {
     private long _parts;
     private long _filledAtMs;

@@ -3,7 +3,7 @@ using Interview.Simulation.Kernel;
 namespace Interview.Simulation.Formulas.Reliability;
 
 /// <summary>Formulas for the availability of a system whose components fail independently.</summary>
-public static class ComposedAvailability
+internal static class ComposedAvailability
 {
     /// <summary>The maximum number of components.</summary>
     public const int MostParts = 1000;

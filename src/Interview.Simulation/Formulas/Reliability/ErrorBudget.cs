@@ -5,7 +5,7 @@ namespace Interview.Simulation.Formulas.Reliability;
 /// B. Beyer et al., "Site Reliability Engineering", 2016, chapters 3 and 4; burn rates from "The Site Reliability
 /// Workbook", 2018, chapter 5. Assumes constant traffic, so one minute at a 10% error rate uses 0.1 minutes.
 /// </remarks>
-public sealed record ErrorBudget
+internal sealed record ErrorBudget
 {
     private const int MinutesPerDay = 1440;
 

@@ -1,7 +1,7 @@
 namespace Interview.Simulation.Formulas.Replication;
 
 /// <summary>Calculates the writes lost in a failover to a lagging replica.</summary>
-public static class FailoverLoss
+internal static class FailoverLoss
 {
     /// <summary>
     /// Returns the number of acknowledged writes that the new leader lacks: the write rate times its lag.

@@ -9,7 +9,7 @@ namespace Interview.Simulation.Formulas.Replication;
 /// Writes arrive as a Poisson process with the same rate in each region. Two writes conflict if they are less than the
 /// delay apart, so that neither region has seen the other's.
 /// </remarks>
-public static class WriteConflict
+internal static class WriteConflict
 {
     private const double MaxRate = 1e6;
     private const double MaxDelayMs = 1e6;

@@ -7,7 +7,7 @@ namespace Interview.Simulation.Formulas.Resilience;
 /// B. Beyer et al., "Site Reliability Engineering", 2016, chapter 21, "Client-Side Throttling", where both counts cover
 /// the last two minutes.
 /// </remarks>
-public static class AdaptiveThrottle
+internal static class AdaptiveThrottle
 {
     /// <summary>Returns the probability that the client rejects its next request locally.</summary>
     /// <param name="requests">The number of requests attempted, including rejected ones; at least 0.</param>

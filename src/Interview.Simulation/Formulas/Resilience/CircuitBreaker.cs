@@ -42,7 +42,7 @@ public sealed record CircuitBreaker
 
     /// <summary>Determines whether the breaker would allow a call at a given time.</summary>
     /// <param name="at">The time of the call.</param>
-    public bool Permits(long at) => Phase switch
+    internal bool Permits(long at) => Phase switch
     {
         BreakerPhase.Closed => true,
         BreakerPhase.Open => at >= OpenUntil,
@@ -52,7 +52,7 @@ public sealed record CircuitBreaker
     /// <summary>Returns the breaker after a permitted call starts.</summary>
     /// <param name="at">The time of the call.</param>
     /// <exception cref="InvalidOperationException">The call is not permitted.</exception>
-    public CircuitBreaker Begin(long at)
+    internal CircuitBreaker Begin(long at)
     {
         if (!Permits(at))
         {
@@ -64,7 +64,7 @@ public sealed record CircuitBreaker
 
     /// <summary>Returns the breaker after recording a call's outcome.</summary>
     /// <param name="at">The time that the call ended.</param>
-    public CircuitBreaker End(long at, bool succeeded) => (Phase, succeeded) switch
+    internal CircuitBreaker End(long at, bool succeeded) => (Phase, succeeded) switch
     {
         (BreakerPhase.Closed, true) => this with { Health = Health.Success(at) },
         (BreakerPhase.Closed, false) => Failed(at),

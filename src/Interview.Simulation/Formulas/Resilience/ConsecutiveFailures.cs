@@ -2,7 +2,7 @@ namespace Interview.Simulation.Formulas.Resilience;
 
 /// <summary>Opens a circuit breaker after a number of consecutive failures.</summary>
 /// <param name="Threshold">The number of consecutive failures; from 1 to 1,000,000.</param>
-public sealed record ConsecutiveFailures(int Threshold) : IBreakerHealth
+internal sealed record ConsecutiveFailures(int Threshold) : IBreakerHealth
 {
     /// <summary>The number of consecutive failures that opens the breaker.</summary>
     public int Threshold { get; } = Required.Within(Threshold, 1, 1_000_000);

@@ -9,7 +9,7 @@ namespace Interview.Simulation.Formulas.Resilience;
 /// Follows Polly v8: the sampling window has ten buckets. A bucket starts with its first outcome and expires one window
 /// later. The rate is evaluated on each failure.
 /// </remarks>
-public sealed record FailureRatio : IBreakerHealth
+internal sealed record FailureRatio : IBreakerHealth
 {
     private const int SlicesInWindow = 10;
 

@@ -1,7 +1,7 @@
 namespace Interview.Simulation.Formulas.Resilience;
 
 /// <summary>Strategies for randomizing retry delays so that clients don't retry in sync.</summary>
-public enum Jitter
+internal enum Jitter
 {
     /// <summary>Every client waits the full exponential delay.</summary>
     None,

@@ -5,7 +5,7 @@ namespace Interview.Simulation.Formulas.Resilience;
 /// <summary>
 /// Formulas for the cost and success rate of retries, when attempts fail independently with equal probability.
 /// </summary>
-public static class Retries
+internal static class Retries
 {
     /// <summary>The maximum supported number of attempts or layers.</summary>
     public const int Most = 1000;

@@ -5,7 +5,7 @@ namespace Interview.Simulation.Formulas.Resilience;
 /// B. Beyer et al., "Site Reliability Engineering", 2016, chapter 21: 10% and at most three attempts.
 /// </remarks>
 /// <param name="Ratio">The retries allowed per request; at least 0.</param>
-public sealed record RetryBudget(decimal Ratio)
+internal sealed record RetryBudget(decimal Ratio)
 {
     /// <summary>Retries allowed for each request.</summary>
     public decimal Ratio { get; } = RequireNotNegative(Ratio, nameof(Ratio));

@@ -2,7 +2,7 @@ namespace Interview.Simulation.Formulas.Sharding;
 
 /// <summary>Formulas for the throughput cost of cross-shard transactions.</summary>
 /// <remarks>For the latency of scatter-gather queries, see <see cref="Tails.FanOut"/>.</remarks>
-public static class CrossShard
+internal static class CrossShard
 {
     /// <summary>The maximum supported number of shards.</summary>
     public const int MostShards = 1_000_000;

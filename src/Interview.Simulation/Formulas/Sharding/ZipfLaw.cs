@@ -7,7 +7,7 @@ namespace Interview.Simulation.Formulas.Sharding;
 public sealed class ZipfLaw
 {
     /// <summary>The maximum supported number of keys.</summary>
-    public const int MostKeys = 10_000_000;
+    internal const int MostKeys = 10_000_000;
 
     private const int MaxStoredWeights = 1_000_000;
 
@@ -43,7 +43,7 @@ public sealed class ZipfLaw
     /// <summary>Returns the fraction of requests for the key with a given popularity rank.</summary>
     /// <param name="rank">1 for the most popular key; at most the number of keys.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="rank"/> is outside its range.</exception>
-    public Explained<double> Share(int rank)
+    internal Explained<double> Share(int rank)
     {
         Required.Within(rank, 1, Keys);
         var share = Weight(rank) / Sum;
@@ -66,7 +66,7 @@ public sealed class ZipfLaw
     /// W. Hörmann, G. Derflinger, "Rejection-Inversion to Generate Variates from Monotone Discrete Distributions", ACM
     /// TOMACS 6(3), 1996: a few draws however many keys there are, and no table of their shares.
     /// </remarks>
-    public int Draw(Xoshiro256 random)
+    internal int Draw(Xoshiro256 random)
     {
         var low = Integral(1.5) - 1;
         var high = Integral(Keys + 0.5);

@@ -6,7 +6,7 @@ namespace Interview.Simulation.Formulas.Tails;
 /// Models the tail latency of a request that fans out to many calls, each independently slow with the same probability.
 /// </summary>
 /// <remarks>J. Dean, L. A. Barroso, "The Tail at Scale", CACM 56(2), 2013.</remarks>
-public sealed record FanOut
+internal sealed record FanOut
 {
     /// <summary>The maximum supported number of calls.</summary>
     public const int MostCalls = 1_000_000;

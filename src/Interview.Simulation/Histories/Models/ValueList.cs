@@ -8,7 +8,7 @@ namespace Interview.Simulation.Histories.Models;
 public readonly record struct ValueList(ImmutableArray<string> Values) : IEquatable<ValueList>
 {
     /// <summary>The empty list.</summary>
-    public static ValueList Empty { get; } = new([]);
+    internal static ValueList Empty { get; } = new([]);
 
     internal ulong Fingerprint
     {

@@ -7,7 +7,7 @@ namespace Interview.Simulation.Histories.Sessions;
 /// D. Terry et al., "Session Guarantees for Weakly Consistent Replicated Data", PDIS 1994, section 3, for a store that
 /// totally orders its writes. A read only has to reflect writes to its own key.
 /// </remarks>
-public static class SessionGuarantees
+internal static class SessionGuarantees
 {
     /// <summary>Checks all four session guarantees, in <see cref="SessionGuarantee"/> order.</summary>
     /// <param name="operations">The operations, with each client's in session order.</param>

@@ -8,7 +8,7 @@ namespace Interview.Simulation.Histories.Sessions;
 /// For a write, its one-based position among all writes, such as a log index. For a read, the position of the latest
 /// write that it saw for the key, or 0.
 /// </param>
-public sealed record SessionOperation(string Client, bool IsWrite, string Key, long Position)
+internal sealed record SessionOperation(string Client, bool IsWrite, string Key, long Position)
 {
     /// <summary>Creates a write at a position in the store's write order.</summary>
     /// <param name="client">The client that owns the session.</param>

@@ -5,7 +5,7 @@ namespace Interview.Simulation.Histories.Transactions;
 /// A. Adya, 1999, with snapshot isolation cycles as in A. Cerone, A. Gotsman, "Analysing Snapshot Isolation", PODC
 /// 2016. With predicate reads, snapshot isolation and repeatable read are incomparable, but this model has none.
 /// </remarks>
-public enum IsolationLevel
+internal enum IsolationLevel
 {
     /// <summary>PL-1: forbids write cycles.</summary>
     ReadUncommitted,

@@ -10,7 +10,7 @@ namespace Interview.Simulation.Histories.Transactions;
 /// <c>!</c> marks an aborted transaction, and <c>?</c> an unknown outcome. White space between steps is ignored.
 /// <code>ax1 ry / ay1 rx</code>
 /// </remarks>
-public static class TransactionText
+internal static class TransactionText
 {
     /// <summary>Parses transactions from text such as <c>ax1 ry / ay1 rx</c>.</summary>
     /// <param name="text">The text form.</param>

@@ -72,10 +72,10 @@ public interface IPlayback
 public sealed record PlayOption(ushort Choice, string Name, TraceEvent? Event)
 {
     /// <summary>The lane of the process that acts, or null if that's unknown.</summary>
-    internal int? Lane { get; init; }
+    public int? Lane { get; init; }
 
     /// <summary>Whether the action loses a message, although its first event is of another kind.</summary>
-    internal bool LosesMessage { get; init; }
+    public bool LosesMessage { get; init; }
 }
 
 /// <summary>The status of a property at one point in a run.</summary>

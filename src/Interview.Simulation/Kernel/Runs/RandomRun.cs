@@ -3,7 +3,7 @@ using Interview.Simulation.Kernel.Search;
 namespace Interview.Simulation.Kernel.Runs;
 
 /// <summary>Runs a system once, with a chooser picking each action.</summary>
-public static class RandomRun
+internal static class RandomRun
 {
     /// <summary>Runs a system until it ends or reaches a step limit.</summary>
     /// <typeparam name="TState">The state type.</typeparam>

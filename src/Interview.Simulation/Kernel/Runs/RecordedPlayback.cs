@@ -6,7 +6,7 @@ namespace Interview.Simulation.Kernel.Runs;
 /// <summary>Plays back a finished trace one event per step, with no alternative choices.</summary>
 /// <param name="trace">The trace to play back.</param>
 /// <param name="properties">Each property's final status, with the step that decided it.</param>
-public sealed class RecordedPlayback(Trace trace, params ImmutableArray<PropertyStatus> properties) : IPlayback
+internal sealed class RecordedPlayback(Trace trace, params ImmutableArray<PropertyStatus> properties) : IPlayback
 {
     /// <inheritdoc/>
     public int Step { get; private set; }

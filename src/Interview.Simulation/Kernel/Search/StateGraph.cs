@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 namespace Interview.Simulation.Kernel.Search;
 
 /// <summary>A transition graph over state indexes, with cycle detection.</summary>
-internal sealed class StateGraph
+public sealed class StateGraph
 {
     private readonly List<int> _targets = [];
 
@@ -35,11 +35,11 @@ internal sealed class StateGraph
     }
 
     /// <summary>Returns a state's successors.</summary>
-    public ReadOnlySpan<int> Targets(int state) =>
+    internal ReadOnlySpan<int> Targets(int state) =>
         CollectionsMarshal.AsSpan(_targets)[StartOf(state)..StartOf(state + 1)];
 
     /// <summary>The steps from a state.</summary>
-    public IEnumerable<GraphEdge> Steps(int state)
+    internal IEnumerable<GraphEdge> Steps(int state)
     {
         for (var i = StartOf(state); i < StartOf(state + 1); i++)
         {
@@ -48,7 +48,7 @@ internal sealed class StateGraph
     }
 
     /// <summary>The processes that fairness can force to move in a state.</summary>
-    public IEnumerable<int> Movers(int state) =>
+    internal IEnumerable<int> Movers(int state) =>
         Steps(state).Select(step => step.Process).Where(process => process != GraphEdge.Unforced);
 
     /// <summary>The number of each state's strongly connected component, from 1.</summary>
@@ -57,13 +57,13 @@ internal sealed class StateGraph
 
     /// <summary>Numbers the strongly connected components of a subgraph, with 0 for excluded states.</summary>
     /// <param name="within">For each state, whether it counts.</param>
-    public int[] Components(bool[] within) => new StrongComponents(this, within).Numbers();
+    internal int[] Components(bool[] within) => new StrongComponents(this, within).Numbers();
 
     /// <summary>Returns the lowest state in a terminal component that has no goal, or None.</summary>
     /// <param name="states">How many states there are.</param>
     /// <param name="goals">The states to reach.</param>
     /// <remarks>Every state can reach a terminal component, so the others needn't be checked.</remarks>
-    public int FirstTrapped(int states, HashSet<int> goals)
+    internal int FirstTrapped(int states, HashSet<int> goals)
     {
         var components = Components(states);
         var hasGoalOrExit = new bool[states + 1];
@@ -83,7 +83,7 @@ internal sealed class StateGraph
     /// <param name="sources">Where it may begin.</param>
     /// <param name="isWithin">Which states it may pass.</param>
     /// <param name="isLast">Which steps may end it.</param>
-    public (int From, List<GraphEdge> Steps)? ShortestPath(
+    internal (int From, List<GraphEdge> Steps)? ShortestPath(
         List<int> sources, Func<int, bool> isWithin, Func<GraphEdge, bool> isLast)
     {
         var arrivals = sources.ToDictionary(source => source, _ => (From: SeenStates.None, Step: default(GraphEdge)));
@@ -121,8 +121,8 @@ internal sealed class StateGraph
 /// <param name="Target">The state after it; none if that isn't part of the search.</param>
 /// <param name="Process">The process that takes it, or <see cref="Unforced"/>.</param>
 [StructLayout(LayoutKind.Auto)]
-internal readonly record struct GraphEdge(int Target, int Process)
+public readonly record struct GraphEdge(int Target, int Process)
 {
     /// <summary>The process value for a step that fairness ignores.</summary>
-    public const int Unforced = -1;
+    internal const int Unforced = -1;
 }

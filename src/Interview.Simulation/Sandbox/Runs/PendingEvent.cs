@@ -4,7 +4,7 @@ namespace Interview.Simulation.Sandbox.Runs;
 /// <param name="id">The number of the message in the run, or of the timer in its process.</param>
 /// <param name="to">The process that it reaches.</param>
 /// <param name="since">When it was sent or set.</param>
-internal sealed class PendingEvent(int id, int to, int since)
+public sealed class PendingEvent(int id, int to, int since)
 {
     public int Id => id;
 
@@ -31,5 +31,5 @@ internal sealed class PendingEvent(int id, int to, int since)
     /// <summary>When it arrived, fired, or was dropped or canceled.</summary>
     public int? End { get; set; }
 
-    public PendingEvent Clone() => (PendingEvent)MemberwiseClone();
+    internal PendingEvent Clone() => (PendingEvent)MemberwiseClone();
 }

@@ -1,7 +1,7 @@
 namespace Interview.Simulation.Sandbox.Runs;
 
 /// <summary>The segment of a run that the page plays. All times are milliseconds since the run started.</summary>
-internal sealed record RunSegment(int From, int Until)
+public sealed record RunSegment(int From, int Until)
 {
     /// <summary>The process names: first the members, which can crash, and then the clients.</summary>
     public IReadOnlyList<string> Names { get; set; } = [];
@@ -25,10 +25,10 @@ internal sealed record RunSegment(int From, int Until)
 }
 
 /// <summary>The state of a process from a given time on.</summary>
-internal sealed record NodeSnapshot(int At, int Node, bool Up, NodeAppearance Look, TimerSnapshot? Timer, string Score);
+public sealed record NodeSnapshot(int At, int Node, bool Up, NodeAppearance Look, TimerSnapshot? Timer, string Score);
 
 /// <summary>How a process is drawn. Hue 0 is gray; other hues identify terms, rounds, or owners.</summary>
-internal sealed record NodeAppearance(string Role, string Label, int Hue = 0)
+public sealed record NodeAppearance(string Role, string Label, int Hue = 0)
 {
     public bool Leads { get; init; }
 
@@ -41,20 +41,20 @@ internal sealed record NodeAppearance(string Role, string Label, int Hue = 0)
 }
 
 /// <summary>A log entry or other item that a process stores. A full cell is final.</summary>
-internal sealed record StorageCell(string Text, int Hue, bool Full);
+public sealed record StorageCell(string Text, int Hue, bool Full);
 
-internal sealed record TimerSnapshot(string Name, int Since, int Due);
+public sealed record TimerSnapshot(string Name, int Since, int Due);
 
 /// <summary>How a message is drawn. A badge without text is a small dot.</summary>
-internal sealed record MessageBadge(string Name, string Text = "", int Hue = 0);
+public sealed record MessageBadge(string Name, string Text = "", int Hue = 0);
 
 /// <summary>A message. It pauses for <c>Delay</c> starting at <c>Held</c>, and disappears at <c>End</c>.</summary>
-internal sealed record MessageSnapshot(
+public sealed record MessageSnapshot(
     int Id, int From, int To, int Sent, int Due, int End, int Held, int Delay, MessageBadge Badge);
 
-internal sealed record SandboxCaption(int At, string Happens, string Why);
+public sealed record SandboxCaption(int At, string Happens, string Why);
 
 /// <summary>The leader from this time on, or -1 for none.</summary>
-internal sealed record LeaderChange(int At, int Node, int Hue);
+public sealed record LeaderChange(int At, int Node, int Hue);
 
-internal sealed record SandboxViolation(int At, string Promise, string Happens, string Why);
+public sealed record SandboxViolation(int At, string Promise, string Happens, string Why);

@@ -8,7 +8,7 @@ namespace Interview.Simulation.Sandbox.Runs;
 /// <param name="Kind">What happens.</param>
 /// <param name="Target">The server or the message, counted from 0.</param>
 /// <param name="Other">The other end of a link.</param>
-internal sealed partial record SandboxAction(int AtMs, SandboxActionKind Kind, int Target, int Other = 0)
+public sealed partial record SandboxAction(int AtMs, SandboxActionKind Kind, int Target, int Other = 0)
 {
     public bool IsOnLink => Kind is SandboxActionKind.Cut or SandboxActionKind.Reconnect;
 
@@ -20,7 +20,7 @@ internal sealed partial record SandboxAction(int AtMs, SandboxActionKind Kind, i
         matchTimeoutMilliseconds: 1000)]
     private static partial Regex Pattern { get; }
 
-    public static SandboxAction? Parse(string text)
+    internal static SandboxAction? Parse(string text)
     {
         var match = Pattern.Match(text);
         if (!match.Success)
@@ -44,7 +44,7 @@ internal sealed partial record SandboxAction(int AtMs, SandboxActionKind Kind, i
 }
 
 /// <summary>What a user can do to a run, identified by its letter in the URL.</summary>
-internal enum SandboxActionKind
+public enum SandboxActionKind
 {
     Crash = 'c',
     Restart = 's',

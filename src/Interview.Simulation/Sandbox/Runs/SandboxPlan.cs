@@ -5,12 +5,12 @@ using Interview.Simulation.Sandbox.Systems;
 namespace Interview.Simulation.Sandbox.Runs;
 
 /// <summary>The inputs that fully determine a sandbox run, as encoded in its URL.</summary>
-internal sealed record SandboxPlan(
+public sealed record SandboxPlan(
     SystemKind System, int Servers, string Rule, int Seed, ImmutableArray<SandboxAction> Acts)
 {
     public const int MinServers = 3;
     public const int MaxServers = 7;
-    public const int MaxActions = 300;
+    internal const int MaxActions = 300;
     public const int MaxRunMs = 600_000;
     public const int MaxSegmentMs = 20_000;
 

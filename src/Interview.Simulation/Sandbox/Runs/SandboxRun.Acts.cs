@@ -1,7 +1,7 @@
 namespace Interview.Simulation.Sandbox.Runs;
 
 // User actions on a run. An action with no effect, such as dropping a delivered message, is skipped.
-internal sealed partial class SandboxRun
+public sealed partial class SandboxRun
 {
     private int _appliedActions;
 

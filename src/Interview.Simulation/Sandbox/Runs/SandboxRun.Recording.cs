@@ -1,7 +1,7 @@
 namespace Interview.Simulation.Sandbox.Runs;
 
 // Recording for the page. Before the segment starts, only the latest caption and the leader changes are kept.
-internal sealed partial class SandboxRun
+public sealed partial class SandboxRun
 {
     private const int NoLeader = -1;
 
@@ -42,21 +42,21 @@ internal sealed partial class SandboxRun
         return segment;
     }
 
-    public void Narrate(string happens, string why)
+    internal void Narrate(string happens, string why)
     {
         _caption = new(Now, happens, why);
         _segment?.News.Add(_caption);
     }
 
     /// <summary>Records a process as the leader from now on, or -1 for no leader.</summary>
-    public void SetLeader(int node, int hue)
+    internal void SetLeader(int node, int hue)
     {
         _leader = new(Now, node, hue);
         _leaderChanges.Add(_leader);
     }
 
     /// <summary>Records that a process is no longer the leader.</summary>
-    public void ClearLeader(int node)
+    internal void ClearLeader(int node)
     {
         if (_leader.Node == node)
         {

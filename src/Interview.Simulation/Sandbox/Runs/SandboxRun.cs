@@ -6,7 +6,7 @@ namespace Interview.Simulation.Sandbox.Runs;
 /// <remarks>
 /// The library's TimedRun can't target one message or fire a timer early, and the sandbox needs both.
 /// </remarks>
-internal sealed partial class SandboxRun
+public sealed partial class SandboxRun
 {
     private const int DelayMs = 1000;
     private const int MinLatencyMs = 100;
@@ -48,16 +48,16 @@ internal sealed partial class SandboxRun
 
     public SandboxViolation? Broken { get; private set; }
 
-    public bool IsUp(int node) => !_down[node];
+    internal bool IsUp(int node) => !_down[node];
 
-    public void Send(int from, int to, object message, int tag = 0)
+    internal void Send(int from, int to, object message, int tag = 0)
     {
         var flight = new PendingEvent(_sent++, to, Now) { From = from, Message = message, Tag = tag };
         Schedule(flight, Now + _random[from].NextInclusive(MinLatencyMs, MaxLatencyMs));
         _flights?.Add(flight);
     }
 
-    public void SetTimer(int node, int timer, int shortestMs, int longestMs)
+    internal void SetTimer(int node, int timer, int shortestMs, int longestMs)
     {
         CancelTimer(node, timer);
         var set = new PendingEvent(timer, node, Now);
@@ -65,7 +65,7 @@ internal sealed partial class SandboxRun
         Schedule(set, Now + _random[node].NextInclusive(shortestMs, longestMs));
     }
 
-    public void CancelTimer(int node, int timer)
+    internal void CancelTimer(int node, int timer)
     {
         var timers = _timers[node];
         for (var index = timers.Count - 1; index >= 0; index--)
@@ -78,7 +78,7 @@ internal sealed partial class SandboxRun
         }
     }
 
-    public void ReportViolation(string promise, string happens, string why) =>
+    internal void ReportViolation(string promise, string happens, string why) =>
         Broken ??= new(Now, promise, happens, why);
 
     /// <summary>Runs up to a time without recording.</summary>

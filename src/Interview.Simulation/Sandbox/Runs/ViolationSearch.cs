@@ -2,7 +2,7 @@ namespace Interview.Simulation.Sandbox.Runs;
 
 /// <summary>Injects random faults until an invariant is violated, then removes every unnecessary fault.</summary>
 /// <remarks>Its budget counts steps, not time, so the same settings always give the same answer.</remarks>
-internal static class ViolationSearch
+public static class ViolationSearch
 {
     private const int MaxSteps = 1_500_000;
     private const int RunMs = 9_000;
@@ -86,4 +86,4 @@ internal static class ViolationSearch
 }
 
 /// <summary>How many runs were tried, and the one that violates an invariant, if any.</summary>
-internal sealed record ViolationSearchResult(int Tried, int Seed, string Acts, SandboxViolation? Broken);
+public sealed record ViolationSearchResult(int Tried, int Seed, string Acts, SandboxViolation? Broken);

@@ -1,7 +1,7 @@
 namespace Interview.Simulation.Sandbox.Systems;
 
 /// <summary>A client with one request at a time.</summary>
-internal sealed class SandboxClient
+public sealed class SandboxClient
 {
     public int Serial { get; set; }
 
@@ -14,5 +14,5 @@ internal sealed class SandboxClient
 
     public long Result { get; set; }
 
-    public SandboxClient Clone() => (SandboxClient)MemberwiseClone();
+    internal SandboxClient Clone() => (SandboxClient)MemberwiseClone();
 }

@@ -8,7 +8,7 @@ namespace Interview.Simulation.Sandbox.Systems;
 /// <summary>
 /// Adapts a simulator protocol for one sandbox run, adding clients, faulty variants, invariants, and narration.
 /// </summary>
-internal abstract class SandboxSystem(SandboxPlan plan, SandboxRun run)
+public abstract class SandboxSystem(SandboxPlan plan, SandboxRun run)
 {
     /// <summary>How many of a log's latest entries are shown.</summary>
     protected const int MaxVisibleCells = 9;

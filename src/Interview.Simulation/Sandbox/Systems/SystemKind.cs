@@ -11,7 +11,7 @@ namespace Interview.Simulation.Sandbox.Systems;
 /// <param name="MoreMembers">How many processes besides the servers can crash, such as proposers.</param>
 /// <param name="Create">Creates the system for one run.</param>
 /// <param name="Rules">The protocol variants: the correct one, followed by the faulty ones.</param>
-internal sealed record SystemKind(
+public sealed record SystemKind(
     string Id,
     string Title,
     string Promises,
@@ -20,7 +20,7 @@ internal sealed record SystemKind(
     Func<SandboxPlan, SandboxRun, SandboxSystem> Create,
     ImmutableArray<(string Id, string Title)> Rules)
 {
-    public const string CorrectRule = "right";
+    internal const string CorrectRule = "right";
 
     private static readonly (string, string) CorrectRuleOption = (CorrectRule, "By the book");
 

@@ -2,7 +2,7 @@ namespace Interview.Simulation.Scenarios.ArrivalOrder;
 
 /// <summary>The data of an event that sends or receives a change.</summary>
 /// <param name="Number">The number of the change, from 1.</param>
-internal sealed record ArrivalEvent(int Number)
+public sealed record ArrivalEvent(int Number)
 {
     /// <summary>The time on the sender's clock. Only the example run's send events have it.</summary>
     public double TimestampSeconds { get; init; }

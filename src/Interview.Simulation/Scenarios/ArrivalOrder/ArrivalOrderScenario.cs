@@ -4,7 +4,7 @@ using Interview.Simulation.Kernel.Runs;
 namespace Interview.Simulation.Scenarios.ArrivalOrder;
 
 /// <summary>A scenario that shows what a store ends up with when an entity's events arrive out of order.</summary>
-public sealed class ArrivalOrderScenario : IPlayableScenario
+internal sealed class ArrivalOrderScenario : IPlayableScenario
 {
     internal const string Events = "events";
     internal const string Store = "store";

@@ -6,7 +6,7 @@ namespace Interview.Simulation.Scenarios.Backlog;
 /// A scenario that shows the backlog that a burst leaves in a queue, how long it takes to drain, and why wait times
 /// soar near capacity.
 /// </summary>
-public sealed class BacklogScenario : IScenario
+internal sealed class BacklogScenario : IScenario
 {
     internal const string Rate = "rate";
     internal const string Capacity = "capacity";

@@ -1,7 +1,7 @@
 namespace Interview.Simulation.Scenarios.CacheRace;
 
 /// <summary>What a message carries, or what happens when one arrives.</summary>
-internal enum CacheRaceEvent
+public enum CacheRaceEvent
 {
     /// <summary>The cache answers that it has no price.</summary>
     Miss,

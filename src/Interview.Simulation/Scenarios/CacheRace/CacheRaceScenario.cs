@@ -4,7 +4,7 @@ using Interview.Simulation.Kernel.Runs;
 namespace Interview.Simulation.Scenarios.CacheRace;
 
 /// <summary>A scenario in which a slow reader caches a stale price after the writer invalidates it.</summary>
-public sealed class CacheRaceScenario : IPlayableScenario
+internal sealed class CacheRaceScenario : IPlayableScenario
 {
     internal const string Readers = "readers";
     internal const string Policy = "policy";

@@ -6,7 +6,7 @@ namespace Interview.Simulation.Scenarios.CacheRace;
 /// <remarks>
 /// Second 0 is the time of the delete. At equal times, expiries and deletes come before the reader's store.
 /// </remarks>
-internal sealed class StaleTimes
+public sealed class StaleTimes
 {
     /// <summary>The maximum time that a stale price may stay in the cache.</summary>
     public const int MaxSeconds = 60;

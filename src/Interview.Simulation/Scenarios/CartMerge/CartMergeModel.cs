@@ -5,7 +5,7 @@ using Interview.Simulation.DataTypes;
 namespace Interview.Simulation.Scenarios.CartMerge;
 
 /// <summary>A cart of milk and eggs; the phone removes eggs, the laptop adds tea, and then they merge.</summary>
-internal sealed class CartMergeModel
+public sealed class CartMergeModel
 {
     private const int PhoneReplica = 1;
     private const int LaptopReplica = 2;

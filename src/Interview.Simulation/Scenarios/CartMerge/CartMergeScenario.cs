@@ -4,7 +4,7 @@ using Interview.Simulation.Kernel.Runs;
 namespace Interview.Simulation.Scenarios.CartMerge;
 
 /// <summary>A scenario that merges a shopping cart that two disconnected devices edited concurrently.</summary>
-public sealed class CartMergeScenario : IPlayableScenario
+internal sealed class CartMergeScenario : IPlayableScenario
 {
     internal const string Merge = "merge";
     internal const string AddsAgain = "adds-again";

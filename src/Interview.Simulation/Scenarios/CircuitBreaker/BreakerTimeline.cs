@@ -28,7 +28,7 @@ public sealed record BreakerTimeline(
         return new(model.OutageSeconds, ListStays(model), model.InOutage, model.Failed, model.Refused);
     }
 
-    internal static ImmutableArray<BreakerStay> ListStays(CircuitBreakerModel model)
+    public static ImmutableArray<BreakerStay> ListStays(CircuitBreakerModel model)
     {
         if (!model.HasBreaker)
         {

@@ -11,7 +11,7 @@ namespace Interview.Simulation.Scenarios.CircuitBreaker;
 /// fails through the end of the outage, inclusive. The run ends with the first success that leaves the breaker, if any,
 /// closed. With a timeout or a limit on threads, calls take time, and <see cref="SharedPoolRun"/> simulates them.
 /// </remarks>
-internal sealed class CircuitBreakerModel
+public sealed class CircuitBreakerModel
 {
     public const int WindowSeconds = 10;
 
@@ -155,9 +155,9 @@ internal sealed class CircuitBreakerModel
 
     private int MaxHungCalls => Math.Min(Rate * TimeoutSeconds, Threads == 0 ? int.MaxValue : Threads);
 
-    public static string Seconds(long microseconds) => Figure.Format(microseconds / (double)Second);
+    internal static string Seconds(long microseconds) => Figure.Format(microseconds / (double)Second);
 
-    public void AddFacts(RunBuilder run)
+    internal void AddFacts(RunBuilder run)
     {
         var calls = new FormulaStep(
             "Requests arrive at a steady rate, including one just as the outage ends.",
@@ -289,4 +289,4 @@ internal sealed class CircuitBreakerModel
 /// <param name="Succeeds">Whether it succeeds.</param>
 /// <param name="IsProbe">Whether it is a probe.</param>
 /// <param name="Opens">Whether its failure opens the breaker.</param>
-internal sealed record BreakerCall(long At, bool Succeeds, bool IsProbe, bool Opens);
+public sealed record BreakerCall(long At, bool Succeeds, bool IsProbe, bool Opens);

@@ -21,7 +21,7 @@ public sealed class CircuitBreakerScenario : IScenario
 
     internal const string NoBreaker = "none";
     internal const string Consecutive = "consecutive";
-    internal const string Ratio = "ratio";
+    public const string Ratio = "ratio";
 
     internal const string FailedCalls = "failed-calls";
     internal const string WithoutBreaker = "without-breaker";
@@ -30,13 +30,13 @@ public sealed class CircuitBreakerScenario : IScenario
     internal const string FailedProbes = "failed-probes";
     internal const string ProbesSent = "probes-sent";
     internal const string RefusedCalls = "refused-calls";
-    internal const string Throttle = "throttle";
-    internal const string Stalled = "stalled";
+    public const string Throttle = "throttle";
+    public const string Stalled = "stalled";
     internal const string WorstClose = "worst-close";
 
     internal const string CallsBounded = "calls-bounded";
     internal const string RecoveryNoticed = "recovery-noticed";
-    internal const string ThreadsLast = "threads-last";
+    public const string ThreadsLast = "threads-last";
 
     private const int Trials = 20_000;
 

@@ -9,7 +9,7 @@ namespace Interview.Simulation.Scenarios.CircuitBreaker;
 /// 200 ms. A call that starts during the outage keeps its thread until it times out. Times are in microseconds, and the
 /// outage starts at 0.
 /// </remarks>
-internal sealed class SharedPoolRun
+public sealed class SharedPoolRun
 {
     public const long CallTime = 200_000;
     public const long SampleInterval = 250_000;
@@ -200,4 +200,4 @@ internal sealed class SharedPoolRun
 }
 
 /// <summary>The threads that wait for the dependency, the other busy threads, and the requests without one.</summary>
-internal sealed record PoolSample(int Hung, int Working, int Waiting);
+public sealed record PoolSample(int Hung, int Working, int Waiting);

@@ -4,7 +4,7 @@ using Interview.Simulation.Formulas.Availability;
 namespace Interview.Simulation.Scenarios.ClusterSize;
 
 /// <summary>The calculations of the <c>cluster-size</c> scenario for given settings.</summary>
-internal sealed record ClusterSizeModel(int Nodes, int Voters, int Down, double NodeAvailability)
+public sealed record ClusterSizeModel(int Nodes, int Voters, int Down, double NodeAvailability)
 {
     public MajorityGroup Group => new(Voters);
 

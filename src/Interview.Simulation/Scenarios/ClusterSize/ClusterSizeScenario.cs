@@ -4,7 +4,7 @@ using Interview.Simulation.Kernel.Runs;
 namespace Interview.Simulation.Scenarios.ClusterSize;
 
 /// <summary>A scenario that shows how the number of nodes affects a majority-based cluster's availability.</summary>
-public sealed class ClusterSizeScenario : IPlayableScenario
+internal sealed class ClusterSizeScenario : IPlayableScenario
 {
     internal const string Nodes = "n";
     internal const string Availability = "p";

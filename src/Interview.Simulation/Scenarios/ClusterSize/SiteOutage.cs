@@ -5,12 +5,12 @@ namespace Interview.Simulation.Scenarios.ClusterSize;
 
 /// <summary>A cluster in up to three sites, which loses site A, site B, or the link between those two.</summary>
 /// <remarks>Site C still reaches both ends of a broken link, but it can vote for only one. It picks A.</remarks>
-internal sealed class SiteOutage
+public sealed class SiteOutage
 {
-    public const string LosesA = "site-a";
-    public const string LosesB = "site-b";
-    public const string LosesLink = "link";
-    public const string TwoVotes = "two-votes";
+    internal const string LosesA = "site-a";
+    internal const string LosesB = "site-b";
+    internal const string LosesLink = "link";
+    internal const string TwoVotes = "two-votes";
     public const string TakesOver = "takes-over";
 
     private SiteOutage(Settings settings)
@@ -66,7 +66,7 @@ internal sealed class SiteOutage
 
     public string WhyMajority => $"The largest group has {FormatVotes(MostVotes)}, and a majority is {Majority}.";
 
-    public string FormatVotes(int votes) => Votes == 1 ? $"{votes} of 1 vote" : $"{votes} of {Votes} votes";
+    internal string FormatVotes(int votes) => Votes == 1 ? $"{votes} of 1 vote" : $"{votes} of {Votes} votes";
 
     public string WhyLeaders => Leaders > 1
         ? "A has a majority, and B takes over because A is silent, so both accept writes."
@@ -89,7 +89,7 @@ internal sealed class SiteOutage
     }
 }
 
-internal sealed record SiteNode(string Name, char Site, int Votes);
+public sealed record SiteNode(string Name, char Site, int Votes);
 
 /// <summary>Nodes that vote together after an outage. There are none if the whole cluster is down.</summary>
-internal sealed record SiteGroup(ImmutableArray<SiteNode> Nodes, int Votes, bool AcceptsWrites);
+public sealed record SiteGroup(ImmutableArray<SiteNode> Nodes, int Votes, bool AcceptsWrites);

@@ -7,7 +7,7 @@ namespace Interview.Simulation.Scenarios.ContinuousBatching;
 /// G.-I. Yu et al., "Orca: A Distributed Serving System for Transformer-Based Generative Models", OSDI 2022. All
 /// requests are queued from the start, and the first in each batch has a long response.
 /// </remarks>
-internal sealed class BatchSchedule
+public sealed class BatchSchedule
 {
     public const double SecondsPerStep = 0.02;
 
@@ -53,7 +53,7 @@ internal sealed class BatchSchedule
 }
 
 /// <summary>A request, and the step in which it gets its slot.</summary>
-internal sealed record BatchedRequest(int Slot, int Start, int Tokens, bool IsLong)
+public sealed record BatchedRequest(int Slot, int Start, int Tokens, bool IsLong)
 {
     public int End => Start + Tokens;
 }

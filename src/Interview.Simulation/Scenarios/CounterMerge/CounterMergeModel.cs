@@ -5,7 +5,7 @@ using Interview.Simulation.DataTypes;
 namespace Interview.Simulation.Scenarios.CounterMerge;
 
 /// <summary>Two replicas that increment a counter independently, then merge in one of three ways.</summary>
-internal sealed class CounterMergeModel
+public sealed class CounterMergeModel
 {
     private const int SharedEntry = 0; // Both replicas keep the initial value in this entry, so that it counts once.
     private const int ReplicaA = 1;

@@ -5,7 +5,7 @@ using Interview.Simulation.Kernel.Runs;
 namespace Interview.Simulation.Scenarios.CounterMerge;
 
 /// <summary>A scenario that shows what happens to concurrent increments when two replicas merge.</summary>
-public sealed class CounterMergeScenario : IPlayableScenario
+internal sealed class CounterMergeScenario : IPlayableScenario
 {
     internal const string Start = "start";
     internal const string AddedByA = "a";

@@ -8,7 +8,7 @@ using Tail = Interview.Simulation.Formulas.Tails.FanOut;
 namespace Interview.Simulation.Scenarios.CrossShard;
 
 /// <summary>A scenario that shows how cross-shard operations affect capacity, tail latency, and atomicity.</summary>
-public sealed class CrossShardScenario : IPlayableScenario
+internal sealed class CrossShardScenario : IPlayableScenario
 {
     internal const string Shards = "shards";
     internal const string Share = "f";

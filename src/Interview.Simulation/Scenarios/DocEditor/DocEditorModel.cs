@@ -3,7 +3,7 @@ using Interview.Simulation.DataTypes;
 namespace Interview.Simulation.Scenarios.DocEditor;
 
 /// <summary>Two concurrent edits to "abcdef": A inserts an X, and B deletes a character.</summary>
-internal sealed class DocEditorModel
+public sealed class DocEditorModel
 {
     public const string Base = "abcdef";
 

@@ -4,7 +4,7 @@ using Interview.Simulation.Kernel.Runs;
 namespace Interview.Simulation.Scenarios.DocEditor;
 
 /// <summary>A scenario that shows what happens to two concurrent edits to the same document revision.</summary>
-public sealed class DocEditorScenario : IPlayableScenario
+internal sealed class DocEditorScenario : IPlayableScenario
 {
     internal const string Mode = "mode";
     internal const string InsertAt = "insert-at";

@@ -8,7 +8,7 @@ namespace Interview.Simulation.Scenarios.Drills;
 public sealed class SettingsDrill : BreakDrill
 {
     /// <summary>The maximum number of parameter combinations that the search for a solution tries.</summary>
-    public const int MostTried = 500;
+    internal const int MostTried = 500;
 
     private readonly int _invariant;
 

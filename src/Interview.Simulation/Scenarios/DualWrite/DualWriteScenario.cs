@@ -5,7 +5,7 @@ using Interview.Simulation.Kernel.Runs;
 namespace Interview.Simulation.Scenarios.DualWrite;
 
 /// <summary>A scenario in which a database write and a published event must both happen, or neither.</summary>
-public sealed class DualWriteScenario : IPlayableScenario
+internal sealed class DualWriteScenario : IPlayableScenario
 {
     internal const string Order = "order";
     internal const string CrashPoint = "crash";

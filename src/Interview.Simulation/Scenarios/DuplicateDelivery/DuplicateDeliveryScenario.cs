@@ -8,7 +8,7 @@ using Interview.Simulation.Programs;
 namespace Interview.Simulation.Scenarios.DuplicateDelivery;
 
 /// <summary>A scenario in which a consumer receives the same message twice.</summary>
-public sealed class DuplicateDeliveryScenario : IPlayableScenario, IHasDisplayNames
+internal sealed class DuplicateDeliveryScenario : IPlayableScenario, IHasDisplayNames
 {
     internal const string Deliveries = "deliveries";
     internal const string Consumer = "consumer";

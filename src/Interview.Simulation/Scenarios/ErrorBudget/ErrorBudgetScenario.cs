@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Simulation.Scenarios.ErrorBudget;
 
 /// <summary>A scenario that shows an SLO's error budget, and how incidents and dependencies consume it.</summary>
-public sealed class ErrorBudgetScenario : IScenario
+internal sealed class ErrorBudgetScenario : IScenario
 {
     internal const string Objective = "objective";
     internal const string Window = "window";

@@ -4,7 +4,7 @@ namespace Interview.Simulation.Scenarios.EventTime;
 
 /// <summary>The one-minute windows of the <c>event-time</c> scenario, and their charted counts.</summary>
 /// <remarks>All times are in seconds from 12:00:00.</remarks>
-internal sealed class EventTimeModel
+public sealed class EventTimeModel
 {
     public const int Minute = 60;
 
@@ -12,7 +12,7 @@ internal sealed class EventTimeModel
     public const int Entry = 30;
 
     /// <summary>The plays per second from each source: the train and the street.</summary>
-    public const int Plays = 5;
+    internal const int Plays = 5;
 
     private const int PlaysPerMinute = 2 * Plays * Minute;
 

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Simulation.Scenarios.EventTime;
 
 /// <summary>A scenario that compares event-time and arrival-time windows for counting late song plays.</summary>
-public sealed class EventTimeScenario : IScenario
+internal sealed class EventTimeScenario : IScenario
 {
     internal const string CountBy = "count-by";
     internal const string Wait = "wait";

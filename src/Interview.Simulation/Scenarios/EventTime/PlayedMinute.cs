@@ -4,7 +4,7 @@ namespace Interview.Simulation.Scenarios.EventTime;
 /// <param name="Start">Its first second, counted from 12:00:00.</param>
 /// <param name="Delayed">How many of its plays arrive only after the tunnel.</param>
 /// <param name="Fate">The outcome of the delayed plays.</param>
-internal sealed record PlayedMinute(int Start, int Delayed, PlayFate Fate)
+public sealed record PlayedMinute(int Start, int Delayed, PlayFate Fate)
 {
     /// <summary>The first second of the next minute.</summary>
     public int End => Start + EventTimeModel.Minute;
@@ -14,7 +14,7 @@ internal sealed record PlayedMinute(int Start, int Delayed, PlayFate Fate)
 }
 
 /// <summary>The possible outcomes of plays that arrive late.</summary>
-internal enum PlayFate
+public enum PlayFate
 {
     /// <summary>The plays are included in the minute's first result.</summary>
     InTime,

@@ -102,7 +102,7 @@ public sealed class FailoverLossScenario : IPlayableScenario
         settings.Text(Mode), settings.Text(Promoted), settings.Number(Lag) > 0).ToModel();
 
     /// <summary>Determines whether the new leader may lack acknowledged writes.</summary>
-    internal static bool IsBehind(string mode, string promoted) =>
+    public static bool IsBehind(string mode, string promoted) =>
         mode == "async" || (mode != "majority-log" && promoted == "other");
 
     private static string Why(string mode, decimal behind) => mode switch

@@ -6,7 +6,7 @@ using Request = Interview.Simulation.Formulas.Tails.FanOut;
 namespace Interview.Simulation.Scenarios.FanOut;
 
 /// <summary>A scenario that shows how fanning a request out to many servers amplifies tail latency.</summary>
-public sealed class FanOutScenario : IScenario
+internal sealed class FanOutScenario : IScenario
 {
     internal const string Slow = "slow";
     internal const string Width = "width";

@@ -1,4 +1,4 @@
 namespace Interview.Simulation.Scenarios.FanOut;
 
 /// <summary>The data of the event in which a server gets its call.</summary>
-internal sealed record ServerCall(bool IsSlow);
+public sealed record ServerCall(bool IsSlow);

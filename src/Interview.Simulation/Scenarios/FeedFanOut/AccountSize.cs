@@ -5,7 +5,7 @@ namespace Interview.Simulation.Scenarios.FeedFanOut;
 /// <param name="Followers">How many followers each of them has.</param>
 /// <param name="Posts">How often each of them posts in a day.</param>
 /// <param name="IsPulled">Whether their posts are looked up; if not, they're copied into the feeds.</param>
-internal sealed record AccountSize(long Accounts, int Followers, decimal Posts, bool IsPulled)
+public sealed record AccountSize(long Accounts, int Followers, decimal Posts, bool IsPulled)
 {
     /// <summary>The total number of follow relationships for accounts of this size.</summary>
     public long Follows => Accounts * Followers;

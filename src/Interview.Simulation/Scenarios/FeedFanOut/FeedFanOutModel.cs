@@ -4,9 +4,9 @@ using Interview.Simulation.Formulas;
 namespace Interview.Simulation.Scenarios.FeedFanOut;
 
 /// <summary>The work of the feed store in the scenario <c>feed-fan-out</c>.</summary>
-internal sealed class FeedFanOutModel
+public sealed class FeedFanOutModel
 {
-    public const string PushEverything = "push everything";
+    internal const string PushEverything = "push everything";
 
     private const int TierCount = 6;
     private const int FirstTierFollowers = 100;
@@ -52,7 +52,7 @@ internal sealed class FeedFanOutModel
     /// <summary>Returns the inserts or lookups per second caused by accounts of a given size.</summary>
     public decimal OperationsOf(AccountSize size) => PerSecond(WorkPerDay(size));
 
-    public void AddFacts(RunBuilder run)
+    internal void AddFacts(RunBuilder run)
     {
         run.Fact(FeedFanOutScenario.Inserts, ToFactValue(Inserts), Steps(isPulled: false));
         run.Fact(FeedFanOutScenario.Lookups, ToFactValue(Lookups), Steps(isPulled: true));

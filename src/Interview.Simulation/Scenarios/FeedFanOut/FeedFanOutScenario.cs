@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Simulation.Scenarios.FeedFanOut;
 
 /// <summary>A scenario that compares fan-out on write with fan-out on read for a social feed.</summary>
-public sealed class FeedFanOutScenario : IScenario
+internal sealed class FeedFanOutScenario : IScenario
 {
     internal const string Delivery = "delivery";
     internal const string Threshold = "threshold";

@@ -9,7 +9,7 @@ namespace Interview.Simulation.Scenarios.GeoSearch;
 /// within r with a chance of exp(-pi d r²), where d is <see cref="Density"/>. Averaged over the rider's place, the
 /// chance that the nearest driver is in a square of cells splits into two equal factors, one for each axis.
 /// </remarks>
-internal sealed class GeoSearchModel
+public sealed class GeoSearchModel
 {
     private const double MaxMissRate = 0.01;
     private const double Negligible = 1e-15;
@@ -76,7 +76,7 @@ internal sealed class GeoSearchModel
     /// <summary>Determines whether the example search stops after reading a ring.</summary>
     /// <param name="ring">The ring that was read last.</param>
     /// <param name="found">The nearest driver found, or null.</param>
-    public bool IsOverAfter(int ring, FreeDriver? found)
+    internal bool IsOverAfter(int ring, FreeDriver? found)
     {
         if (!IsExact)
         {
@@ -89,7 +89,7 @@ internal sealed class GeoSearchModel
 
     /// <summary>Returns the probability that the nearest driver is outside the cells read, along one axis.</summary>
     /// <param name="ring">The last ring that is read.</param>
-    public double MissedOnAxis(int ring) =>
+    internal double MissedOnAxis(int ring) =>
         (ErrorFunction.ComplementIntegral(_scale * ring) - ErrorFunction.ComplementIntegral(_scale * (ring + 1)))
         / _scale;
 
@@ -98,7 +98,7 @@ internal sealed class GeoSearchModel
     /// The integral of 4 (1 - 2 b) exp(-pi d (ring + b)²) over b from 0 to 1/2, where b is the rider's distance to the
     /// nearest border.
     /// </remarks>
-    public double GetContinueProbability(int ring)
+    internal double GetContinueProbability(int ring)
     {
         var from = _scale * ring;
         var to = _scale * (ring + 0.5);

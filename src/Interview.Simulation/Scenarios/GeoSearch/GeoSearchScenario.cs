@@ -5,7 +5,7 @@ namespace Interview.Simulation.Scenarios.GeoSearch;
 /// <summary>
 /// A scenario that shows how often a grid search misses the nearest driver, and what an exact search costs.
 /// </summary>
-public sealed class GeoSearchScenario : IScenario
+internal sealed class GeoSearchScenario : IScenario
 {
     internal const string Search = "search";
     internal const string Drivers = "drivers";

@@ -3,15 +3,15 @@ using System.Globalization;
 namespace Interview.Simulation.Scenarios.Gossip;
 
 /// <summary>Reads and writes a list of crashed nodes, such as <c>4.7.10</c>. The text counts from 1.</summary>
-internal static class CrashedNodes
+public static class CrashedNodes
 {
-    public const string None = "none";
+    internal const string None = "none";
 
     /// <summary>The node that has the news, and one other, stay up.</summary>
     public const int MinLiveNodes = 2;
 
     /// <summary>Whether the text lists distinct nodes other than the first, which has the news.</summary>
-    public static bool IsValid(string text, int maxNodes)
+    internal static bool IsValid(string text, int maxNodes)
     {
         var nodes = Split(text).ToList();
         return nodes.TrueForAll(node => node > 0 && node < maxNodes) && nodes.Distinct().Count() == nodes.Count;

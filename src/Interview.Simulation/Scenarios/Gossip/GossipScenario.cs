@@ -7,7 +7,7 @@ using Rumor = Interview.Simulation.Formulas.Detection.Gossip;
 namespace Interview.Simulation.Scenarios.Gossip;
 
 /// <summary>A scenario that shows how many rounds random gossip takes to reach every node.</summary>
-public sealed class GossipScenario : IScenario
+internal sealed class GossipScenario : IScenario
 {
     internal const string Nodes = "nodes";
     internal const string Fanout = "fanout";

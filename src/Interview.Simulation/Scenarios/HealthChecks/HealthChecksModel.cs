@@ -7,7 +7,7 @@ using Checks = Interview.Simulation.Formulas.Detection.HealthChecks;
 namespace Interview.Simulation.Scenarios.HealthChecks;
 
 /// <summary>A pool in which one server crashes right after a check. Requests to it fail immediately.</summary>
-internal sealed class HealthChecksModel
+public sealed class HealthChecksModel
 {
     private const int SecondsPerHour = 3600;
     private const int Trials = 20_000;
@@ -91,12 +91,12 @@ internal sealed class HealthChecksModel
         : ProseNumber.RoundedPercent(ErrorShare.ToDouble(), _objective.ToDouble());
 
     /// <summary>Formats a count with its noun, such as <c>6,000 requests</c>.</summary>
-    public static string FormatCount(Fraction number, string noun) =>
+    internal static string FormatCount(Fraction number, string noun) =>
         number.ToDouble() is > 0 and < 1
             ? $"less than one {noun}"
             : ProseNumber.Count(ProseNumber.Of(number.ToDouble(), 0), noun);
 
-    public void AddFacts(RunBuilder run, ulong seed)
+    internal void AddFacts(RunBuilder run, ulong seed)
     {
         var mean = Checks.MeanSeconds;
         run.Fact(

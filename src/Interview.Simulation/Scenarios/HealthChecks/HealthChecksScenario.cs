@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Simulation.Scenarios.HealthChecks;
 
 /// <summary>A scenario that shows how many requests fail before a load balancer detects a dead server.</summary>
-public sealed class HealthChecksScenario : IScenario
+internal sealed class HealthChecksScenario : IScenario
 {
     internal const string Servers = "servers";
     internal const string Rate = "rate";

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Simulation.Scenarios.Heartbeats;
 
 /// <summary>A scenario that shows a failure detector's trade-off between detection time and false alarms.</summary>
-public sealed class HeartbeatsScenario : IScenario, IHasDisplayNames
+internal sealed class HeartbeatsScenario : IScenario, IHasDisplayNames
 {
     internal const string Interval = "interval";
     internal const string Loss = "loss";

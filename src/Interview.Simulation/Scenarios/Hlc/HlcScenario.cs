@@ -5,7 +5,7 @@ namespace Interview.Simulation.Scenarios.Hlc;
 /// <summary>
 /// A scenario that shows how physical timestamps violate causality, and how hybrid logical clocks fix that.
 /// </summary>
-public sealed class HlcScenario : IScenario
+internal sealed class HlcScenario : IScenario
 {
     internal const string Script = "script";
     internal const string Stamp = "stamp";

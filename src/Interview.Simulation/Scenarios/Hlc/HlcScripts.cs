@@ -4,7 +4,7 @@ using Interview.Simulation.Clocks;
 namespace Interview.Simulation.Scenarios.Hlc;
 
 /// <summary>The event scripts of the scenario <c>hlc</c>, with the readings of the physical clocks.</summary>
-public static class HlcScripts
+internal static class HlcScripts
 {
     /// <summary>The names of the built-in scripts, with the default first.</summary>
     public static ImmutableArray<string> Names { get; } = ["fast-sender", "even-clocks", "three-processes"];

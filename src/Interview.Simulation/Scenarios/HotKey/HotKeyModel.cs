@@ -11,13 +11,13 @@ namespace Interview.Simulation.Scenarios.HotKey;
 /// <param name="Parts">The number of sub-keys or copies of a hot key, or 1 if it isn't split.</param>
 /// <param name="Absorbed">The share of its requests that reach no shard; from 0 to 1.</param>
 /// <param name="Capacity">The share of all requests that a shard can serve.</param>
-internal sealed record HotKeyModel(
+public sealed record HotKeyModel(
     ZipfLaw Law, string Remedy, int HotKeys, int Shards, int Parts, double Absorbed, double Capacity)
 {
     /// <summary>The factor by which the <c>more-shards</c> mitigation multiplies the shard count.</summary>
-    public const int MoreShards = 10;
+    internal const int MoreShards = 10;
 
-    public const int Trials = 20_000;
+    internal const int Trials = 20_000;
 
     private const double Tolerance = 1e-12;
 
@@ -51,5 +51,5 @@ internal sealed record HotKeyModel(
     /// <summary>Whether no shard gets more than it can serve.</summary>
     public bool Holds => Loads.HottestShare.Value <= Capacity + Tolerance;
 
-    public Estimate Sample(ulong seed) => new(() => Loads.Sample(Trials, new Xoshiro256(seed)));
+    internal Estimate Sample(ulong seed) => new(() => Loads.Sample(Trials, new Xoshiro256(seed)));
 }

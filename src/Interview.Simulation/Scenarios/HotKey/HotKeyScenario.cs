@@ -4,7 +4,7 @@ using Interview.Simulation.Formulas;
 namespace Interview.Simulation.Scenarios.HotKey;
 
 /// <summary>A scenario that shows how one popular key overloads its shard, and which mitigations help.</summary>
-public sealed class HotKeyScenario : IScenario
+internal sealed class HotKeyScenario : IScenario
 {
     internal const string Keys = "keys";
     internal const string Exponent = "exponent";

@@ -10,7 +10,7 @@ namespace Interview.Simulation.Scenarios.HotKey;
 /// The key of rank i is on shard mix(i) modulo S in every run, where mix is <see cref="SplitMix64.Mix"/>. Shards are
 /// numbered starting from the top key's shard. A hot key's sub-keys or copies go to the least loaded shards.
 /// </remarks>
-internal sealed class ShardLoads
+public sealed class ShardLoads
 {
     /// <summary>The most keys that a remedy can cover. The load of all less popular keys is cached.</summary>
     private const int MaxHotKeys = 100;
@@ -84,7 +84,7 @@ internal sealed class ShardLoads
 
     /// <summary>Returns the zero-based shard of a key.</summary>
     /// <param name="rank">The key's rank, from 1.</param>
-    public int ShardOf(int rank)
+    internal int ShardOf(int rank)
     {
         if (rank <= _dedicated)
         {
@@ -98,10 +98,10 @@ internal sealed class ShardLoads
 
     /// <summary>Returns the zero-based shard of one of a hot key's sub-keys.</summary>
     /// <param name="part">Which sub-key, from 0.</param>
-    public int ShardOfPart(int rank, int part) => _subKeyShards[rank - 1][part];
+    internal int ShardOfPart(int rank, int part) => _subKeyShards[rank - 1][part];
 
     /// <summary>Estimates the hottest shard's share by sampling requests.</summary>
-    public Estimate Sample(int trials, Xoshiro256 random) => Draw.Share(trials, () =>
+    internal Estimate Sample(int trials, Xoshiro256 random) => Draw.Share(trials, () =>
     {
         var rank = _model.Law.Draw(random);
         if (rank > _model.HotKeys)

@@ -5,12 +5,12 @@ namespace Interview.Simulation.Scenarios.KvCache;
 /// When the next step doesn't fit, the most recently started request is preempted, as in vLLM: its tokens are dropped,
 /// and it returns to the front of the queue. Whenever a request finishes, queued requests start if they fit.
 /// </remarks>
-internal sealed class KvCacheModel
+public sealed class KvCacheModel
 {
-    public const double SecondsPerStep = 0.02;
+    internal const double SecondsPerStep = 0.02;
 
     /// <summary>The maximum number of tokens in a request, and so the size of a reservation.</summary>
-    public const int MaxRequestTokens = 8000;
+    internal const int MaxRequestTokens = 8000;
 
     private readonly List<Request> _running = [];
     private readonly List<Request> _queue;
@@ -124,7 +124,7 @@ internal sealed class KvCacheModel
 /// <summary>
 /// The tokens in the cache after a step, and the requests that run, are preempted, or haven't started.
 /// </summary>
-internal sealed record CacheState(int Step, int Tokens, int Running, int Paused, int Waiting)
+public sealed record CacheState(int Step, int Tokens, int Running, int Paused, int Waiting)
 {
     public double Seconds => Step * KvCacheModel.SecondsPerStep;
 }

@@ -7,7 +7,7 @@ namespace Interview.Simulation.Scenarios.LastItem;
 /// A buyer checks that qty >= 1 and sets qty = qty - 1, and sold counts these decrements. In the variants with a lost
 /// reply, buyer A doesn't learn that its first attempt succeeded, and sends the same order again.
 /// </remarks>
-internal static class LastItemProgram
+public static class LastItemProgram
 {
     private const string Guarded = "update qty = qty - 1 when qty >= 1; update sold = sold + 1";
 
@@ -16,7 +16,7 @@ internal static class LastItemProgram
     private const int FirstIndex = 2;
     private const int KeyIndex = 3;
 
-    public static ProgramSystem Build(Settings settings)
+    internal static ProgramSystem Build(Settings settings)
     {
         var stock = settings.Whole(LastItemScenario.Stock);
         var style = settings.Text(LastItemScenario.Style);
@@ -42,13 +42,13 @@ internal static class LastItemProgram
         _ => IsolationSetting.GetLevel(settings),
     };
 
-    public static long Sold(ProgramState state) => state.Values[SoldIndex];
+    internal static long Sold(ProgramState state) => state.Values[SoldIndex];
 
     /// <summary>Returns how many times buyer A's single order was fulfilled.</summary>
-    public static long First(ProgramState state) => state.Values[FirstIndex];
+    internal static long First(ProgramState state) => state.Values[FirstIndex];
 
     /// <summary>Determines whether buyer A got an item, but its retry was told that the item is sold out.</summary>
-    public static bool IsWronglyRejected(ProgramState state) =>
+    internal static bool IsWronglyRejected(ProgramState state) =>
         First(state) == 1 && state.Threads[0].End == ThreadEnd.NoRow && !HasIdempotencyKey(state);
 
     private static bool HasIdempotencyKey(ProgramState state) => state.Values[KeyIndex] != 0;

@@ -8,7 +8,7 @@ using Interview.Simulation.Programs;
 namespace Interview.Simulation.Scenarios.LastItem;
 
 /// <summary>A scenario in which concurrent buyers check and then decrement stock, and can oversell it.</summary>
-public sealed class LastItemScenario : IPlayableScenario, IHasDisplayNames
+internal sealed class LastItemScenario : IPlayableScenario, IHasDisplayNames
 {
     internal const string Stock = "stock";
     internal const string Buyers = "buyers";

@@ -18,9 +18,9 @@ public sealed class LeaseAndFenceScenario : IPlayableScenario, IHasDisplayNames
     internal const string Announce = "announce";
     internal const string Precaution = "precaution";
     internal const string Recheck = "recheck";
-    internal const string Revoke = "revoke";
+    public const string Revoke = "revoke";
     internal const string Wait = "wait";
-    internal const int MaxPause = 60;
+    public const int MaxPause = 60;
 
     /// <inheritdoc/>
     public string Id => "lease-and-fence";

@@ -1,7 +1,7 @@
 namespace Interview.Simulation.Scenarios.LeaseAndFence;
 
 /// <summary>The data of the scenario's trace events.</summary>
-internal static class LeaseEvent
+public static class LeaseEvent
 {
     /// <summary>A client asks the lock service to renew its lease.</summary>
     public sealed record Renewal;

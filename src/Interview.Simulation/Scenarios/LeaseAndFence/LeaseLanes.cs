@@ -1,7 +1,7 @@
 namespace Interview.Simulation.Scenarios.LeaseAndFence;
 
 /// <summary>The IDs of the scenario's lanes. A client's is also its name.</summary>
-internal static class LeaseLanes
+public static class LeaseLanes
 {
     public const string Locks = "locks";
     public const string A = "A";

@@ -3,7 +3,7 @@ using Interview.Simulation.Traces;
 namespace Interview.Simulation.Scenarios.LeaseAndFence;
 
 /// <summary>The result of a <c>lease-and-fence</c> run. What only its widget needs is computed on first use.</summary>
-internal sealed class LeaseResult(Settings settings, LeaseStory story)
+public sealed class LeaseResult(Settings settings, LeaseStory story)
 {
     private const long MinDurationMs = 25_000;
 

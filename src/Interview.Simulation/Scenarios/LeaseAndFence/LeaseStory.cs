@@ -82,10 +82,10 @@ public sealed class LeaseStory
     /// <summary>Whether storage applies a write after it has seen a higher fencing token.</summary>
     public bool AppliesSmallerAfterLarger => Steps.Any(step => step.IsOutOfOrder);
 
-    internal string Precaution { get; }
+    public string Precaution { get; }
 
     /// <summary>How long B waits between getting the lease and using it.</summary>
-    internal long WaitOfBMs => Precaution == LeaseAndFenceScenario.Wait ? Granted.TtlMs : 0;
+    public long WaitOfBMs => Precaution == LeaseAndFenceScenario.Wait ? Granted.TtlMs : 0;
 
     internal long ReadOfBMs => GrantOfBMs + WaitOfBMs;
 
@@ -93,16 +93,16 @@ public sealed class LeaseStory
     internal bool Rechecks => Precaution == LeaseAndFenceScenario.Recheck;
 
     /// <summary>Whether A hears that its lease has expired, and so never writes.</summary>
-    internal bool GivesUp => Rechecks && PausedAtMs >= Last.EndsAtMs;
+    public bool GivesUp => Rechecks && PausedAtMs >= Last.EndsAtMs;
 
     internal bool IsWriteOfAApplied => !GivesUp && StepOfA.Applied;
 
     /// <summary>Computes the timeline for the given settings of the <c>lease-and-fence</c> scenario.</summary>
-    public static LeaseStory Of(Settings settings) => Create(settings, minHorizonMs: 20_000);
+    internal static LeaseStory Of(Settings settings) => Create(settings, minHorizonMs: 20_000);
 
     /// <summary>Applies requests to empty storage in the given order, and returns the outcome of each.</summary>
     /// <param name="requests">Each request's arrival time in milliseconds, fencing token, and type.</param>
-    public ImmutableArray<StorageStep> Answers(IEnumerable<(long AtMs, long Token, StorageStepKind Kind)> requests)
+    internal ImmutableArray<StorageStep> Answers(IEnumerable<(long AtMs, long Token, StorageStepKind Kind)> requests)
     {
         var storage = Fences ? FencedStorage.Fenced : FencedStorage.Open;
         string? knownToB = null;
@@ -135,7 +135,7 @@ public sealed class LeaseStory
 
     /// <summary>Returns the name of the client that holds a fencing token: "A" or "B".</summary>
     /// <param name="token">33 or 34.</param>
-    public static string NameOf(long token) => token == TokenOfA ? "A" : "B";
+    internal static string NameOf(long token) => token == TokenOfA ? "A" : "B";
 
     /// <summary>Computes the timeline up to at least the given time.</summary>
     internal static LeaseStory Create(Settings settings, long minHorizonMs)

@@ -9,7 +9,7 @@ namespace Interview.Simulation.Scenarios.LockOrder;
 /// When counting executions, a blocked lock request isn't a step, and an execution ends when no step is possible.
 /// Counting blocked requests as steps would give 8 executions and 4 deadlocks for AB vs. BA, and 6 and 0 for AB vs. AB.
 /// </remarks>
-public sealed class LockOrderScenario : IPlayableScenario, IHasDisplayNames
+internal sealed class LockOrderScenario : IPlayableScenario, IHasDisplayNames
 {
     private const string First = "t1";
     private const string Second = "t2";

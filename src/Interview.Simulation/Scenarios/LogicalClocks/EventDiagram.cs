@@ -8,7 +8,7 @@ namespace Interview.Simulation.Scenarios.LogicalClocks;
 /// In <c>a1b3-c4-d2-bc</c>, the first three parts list each process's events with their columns, and each further part
 /// is a message. Messages only go to the right, so there's no cycle. An event receives at most one.
 /// </remarks>
-internal sealed record EventDiagram(ImmutableArray<DiagramEvent> Events, ImmutableArray<DiagramMessage> Messages)
+public sealed record EventDiagram(ImmutableArray<DiagramEvent> Events, ImmutableArray<DiagramMessage> Messages)
 {
     public const int Columns = 8;
     public const int MinEvents = 2;
@@ -17,7 +17,7 @@ internal sealed record EventDiagram(ImmutableArray<DiagramEvent> Events, Immutab
     public static ImmutableArray<string> Processes { get; } = ["P1", "P2", "P3"];
 
     /// <summary>Returns the built-in or custom diagram that the <c>script</c> setting specifies.</summary>
-    public static EventDiagram FromSettings(Settings settings)
+    internal static EventDiagram FromSettings(Settings settings)
     {
         var text = settings.Text(LogicalClocksScenario.Script) switch
         {
@@ -30,17 +30,17 @@ internal sealed record EventDiagram(ImmutableArray<DiagramEvent> Events, Immutab
         return TryParse(text)!;
     }
 
-    public static bool IsValid(string text) => TryParse(text) is not null;
+    internal static bool IsValid(string text) => TryParse(text) is not null;
 
     /// <summary>Converts the diagram to an event script, omitting lost messages.</summary>
-    public EventScript ToScript(Func<DiagramMessage, bool> isLost) => new(
+    internal EventScript ToScript(Func<DiagramMessage, bool> isLost) => new(
         [.. Processes.Select(name => new ScriptProcess(name, default))],
         [.. Events.Select(item => new ScriptEvent(item.Name, item.Process, Reading: null))],
         [.. Events.Select((_, index) => FindSender(index, isLost))]);
 
-    public DiagramMessage? FindIncoming(int index) => Messages.FirstOrDefault(message => message.To == index);
+    internal DiagramMessage? FindIncoming(int index) => Messages.FirstOrDefault(message => message.To == index);
 
-    public IEnumerable<DiagramMessage> ListOutgoing(int index) => Messages.Where(message => message.From == index);
+    internal IEnumerable<DiagramMessage> ListOutgoing(int index) => Messages.Where(message => message.From == index);
 
     /// <summary>Returns the index of the event whose message reaches the given event, or null if none does.</summary>
     private int? FindSender(int index, Func<DiagramMessage, bool> isLost) =>
@@ -112,13 +112,13 @@ internal sealed record EventDiagram(ImmutableArray<DiagramEvent> Events, Immutab
 }
 
 /// <summary>An event. Its process and column count from 0.</summary>
-internal sealed record DiagramEvent(string Name, int Process, int Column);
+public sealed record DiagramEvent(string Name, int Process, int Column);
 
 /// <summary>A message between two events, which are given by their indexes.</summary>
-internal sealed record DiagramMessage(int Index, int From, int To)
+public sealed record DiagramMessage(int Index, int From, int To)
 {
     public string Name => $"m{Index + 1}";
 
     /// <summary>Determines whether the settings drop this message. Only the first few have a switch.</summary>
-    public bool IsSwitchedOff(Settings settings) => Index < LogicalScripts.Messages.Length && !settings.IsOn(Name);
+    internal bool IsSwitchedOff(Settings settings) => Index < LogicalScripts.Messages.Length && !settings.IsOn(Name);
 }

@@ -6,7 +6,7 @@ using Interview.Simulation.Traces;
 namespace Interview.Simulation.Scenarios.LogicalClocks;
 
 /// <summary>A script's timestamps, and the true and inferred order of each pair of events.</summary>
-internal sealed class LogicalClocksModel
+public sealed class LogicalClocksModel
 {
     private readonly Settings _settings;
     private readonly ImmutableArray<long> _lamport;
@@ -36,7 +36,7 @@ internal sealed class LogicalClocksModel
             : Misleading;
     }
 
-    public static ImmutableArray<Lane> Lanes { get; } =
+    internal static ImmutableArray<Lane> Lanes { get; } =
         [.. EventDiagram.Processes.Select(name => new Lane(name, "process"))];
 
     public EventDiagram Diagram { get; }
@@ -90,7 +90,7 @@ internal sealed class LogicalClocksModel
     }
 
     /// <summary>Explains why a concurrent pair looks causally ordered but isn't.</summary>
-    public string Mistake(EventPair pair)
+    internal string Mistake(EventPair pair)
     {
         var isInOrder = _lamport[pair.First] < _lamport[pair.Second];
         var (first, second) = isInOrder ? (pair.First, pair.Second) : (pair.Second, pair.First);
@@ -100,7 +100,7 @@ internal sealed class LogicalClocksModel
     }
 
     /// <summary>Builds the script's trace, ending with a violation if the observer infers a wrong order.</summary>
-    public Trace Trace()
+    internal Trace Trace()
     {
         var writer = new TraceWriter(Lanes);
         foreach (var index in Script.Execution)
@@ -119,7 +119,7 @@ internal sealed class LogicalClocksModel
     }
 
     /// <summary>Adds an event to a trace: first what it receives, and then each message that it sends.</summary>
-    public void Record(TraceWriter writer, int index)
+    internal void Record(TraceWriter writer, int index)
     {
         var process = Script.Events[index].Process;
         if (FindReceived(index) is { } received)
@@ -142,7 +142,7 @@ internal sealed class LogicalClocksModel
     }
 
     /// <summary>Describes an event's first action, such as "b: P1 sends m1".</summary>
-    public string Describe(int index)
+    internal string Describe(int index)
     {
         if (FindReceived(index) is { } received)
         {
@@ -157,7 +157,7 @@ internal sealed class LogicalClocksModel
         return $"{FormatActor(index)} does local work";
     }
 
-    public DiagramMessage? FindReceived(int index) =>
+    internal DiagramMessage? FindReceived(int index) =>
         Script.Sendings[index] is null ? null : Diagram.FindIncoming(index);
 
     public bool IsSwitchedOff(DiagramMessage message) => message.IsSwitchedOff(_settings);
@@ -172,7 +172,7 @@ internal sealed class LogicalClocksModel
     public string FormatStamp(int index) => ComparesVectors ? $"{_vectors[index]}" : $"{_lamport[index]}";
 
     /// <summary>Returns an event's Lamport and vector timestamps.</summary>
-    public ImmutableArray<StateChange> Stamps(int index) =>
+    internal ImmutableArray<StateChange> Stamps(int index) =>
         [new StateChange("L", $"{_lamport[index]}"), new StateChange("V", $"{_vectors[index]}")];
 
     private Causality ByVectors(EventPair pair) => _vectors[pair.First].Compare(_vectors[pair.Second]);

@@ -4,7 +4,7 @@ using Interview.Simulation.Kernel.Runs;
 namespace Interview.Simulation.Scenarios.LogicalClocks;
 
 /// <summary>A scenario that compares what Lamport timestamps and vector clocks reveal about causality.</summary>
-public sealed class LogicalClocksScenario : IPlayableScenario, IHasDisplayNames
+internal sealed class LogicalClocksScenario : IPlayableScenario, IHasDisplayNames
 {
     internal const string Script = "script";
     internal const string Infer = "infer";

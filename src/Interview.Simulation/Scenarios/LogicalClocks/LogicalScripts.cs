@@ -7,7 +7,7 @@ namespace Interview.Simulation.Scenarios.LogicalClocks;
 public static class LogicalScripts
 {
     /// <summary>The names of the built-in scripts, with the default first.</summary>
-    public static ImmutableArray<string> Names { get; } = ["ring", "fan-out", "relay", "crossing"];
+    internal static ImmutableArray<string> Names { get; } = ["ring", "fan-out", "relay", "crossing"];
 
     /// <summary>The message names that every script uses. A lost message is sent but never received.</summary>
     public static ImmutableArray<string> Messages { get; } = ["m1", "m2", "m3"];
@@ -15,7 +15,7 @@ public static class LogicalScripts
     /// <summary>Parses the named built-in script, omitting the delivery of lost messages.</summary>
     /// <param name="name">One of <see cref="Names"/>; any other gives the default script.</param>
     /// <param name="lost">The <see cref="Messages"/> that never arrive.</param>
-    public static EventScript Read(string name, IEnumerable<string> lost)
+    internal static EventScript Read(string name, IEnumerable<string> lost)
     {
         var text = Text(name);
         foreach (var message in lost)
@@ -28,7 +28,7 @@ public static class LogicalScripts
 
     /// <summary>Returns the text of the named built-in script.</summary>
     /// <param name="name">One of <see cref="Names"/>; any other gives the default script.</param>
-    public static string Text(string name) => name switch
+    internal static string Text(string name) => name switch
     {
         "fan-out" => "P1: a, b(send m1), c(send m2); P2: d, e(receive m1), f; "
             + "P3: g(send m3), h(receive m2), i(receive m3)",

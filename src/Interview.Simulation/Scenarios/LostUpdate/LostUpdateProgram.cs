@@ -7,15 +7,15 @@ namespace Interview.Simulation.Scenarios.LostUpdate;
 /// H. Berenson et al., "A Critique of ANSI SQL Isolation Levels", SIGMOD 1995, section 4.1 (P4). Every write style has
 /// the same number of steps, so that all have the same schedules.
 /// </remarks>
-internal static class LostUpdateProgram
+public static class LostUpdateProgram
 {
-    public const string Counter = "x";
-    public const string Acknowledged = "acknowledged";
+    internal const string Counter = "x";
+    internal const string Acknowledged = "acknowledged";
 
     private const string Store = "write x = v + 1";
     private const string Done = "count acknowledged";
 
-    public static ProgramSystem Build(Settings settings)
+    internal static ProgramSystem Build(Settings settings)
     {
         var level = GetLevel(settings);
         var onConflict = level is null ? "retry" : "stop";
@@ -43,7 +43,7 @@ internal static class LostUpdateProgram
         };
 
     /// <summary>Returns the number of acknowledged increments missing from the final counter.</summary>
-    public static long Lost(ProgramState state) => state.Counters[0] - state.Values[0];
+    internal static long Lost(ProgramState state) => state.Counters[0] - state.Values[0];
 
     private static string DescribeViolation(ProgramState state) => FormattableString.Invariant(
         $"{state.Counters[0]} increments were acknowledged and the counter is {state.Values[0]}: {Lost(state)} lost.");

@@ -9,7 +9,7 @@ namespace Interview.Simulation.Scenarios.LostUpdate;
 /// <summary>
 /// A scenario in which concurrent clients read, increment, and write a counter, and can lose updates.
 /// </summary>
-public sealed class LostUpdateScenario : IPlayableScenario, IHasDisplayNames
+internal sealed class LostUpdateScenario : IPlayableScenario, IHasDisplayNames
 {
     internal const string Clients = "clients";
     internal const string Steps = "steps";

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Simulation.Scenarios.LsmTree;
 
 /// <summary>A scenario that shows an LSM tree's write amplification, and when compaction stalls writers.</summary>
-public sealed class LsmTreeScenario : IScenario
+internal sealed class LsmTreeScenario : IScenario
 {
     internal const string Compaction = "compaction";
     internal const string Levels = "levels";

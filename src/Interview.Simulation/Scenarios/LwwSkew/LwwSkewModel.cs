@@ -10,7 +10,7 @@ namespace Interview.Simulation.Scenarios.LwwSkew;
 /// Times are in units of 10^-12 s, the settings' finest precision, so comparisons are exact. Wall times and version
 /// numbers are stored as hybrid timestamps with no logical part, so all three modes share one register.
 /// </remarks>
-internal sealed class LwwSkewModel
+public sealed class LwwSkewModel
 {
     private const long TicksPerSecond = 1_000_000_000_000;
 
@@ -80,7 +80,7 @@ internal sealed class LwwSkewModel
 
     private long ReadingOfB => new PhysicalClock(0).Read(Ticks(Delay));
 
-    public static string FormatSeconds(decimal seconds) => ProseNumber.Of(seconds, 12);
+    internal static string FormatSeconds(decimal seconds) => ProseNumber.Of(seconds, 12);
 
     private bool OutranksA(HybridTime stampOfB)
     {
@@ -125,4 +125,4 @@ internal sealed class LwwSkewModel
 
 /// <summary>One of B's writes.</summary>
 /// <param name="At">The true time of the write, in seconds.</param>
-internal sealed record LwwTry(decimal At, string Stamp, bool Survives);
+public sealed record LwwTry(decimal At, string Stamp, bool Survives);

@@ -6,7 +6,7 @@ namespace Interview.Simulation.Scenarios.LwwSkew;
 /// <summary>
 /// A scenario that shows which write survives last write wins when the first writer's clock is skewed.
 /// </summary>
-public sealed class LwwSkewScenario : IPlayableScenario, IHasDisplayNames
+internal sealed class LwwSkewScenario : IPlayableScenario, IHasDisplayNames
 {
     internal const string Skew = "skew";
     internal const string Delay = "delay";

@@ -1,4 +1,4 @@
 namespace Interview.Simulation.Scenarios.MonotonicReads;
 
 /// <summary>The data of the event in which the client gets the answer to a read.</summary>
-internal sealed record CountSeen(int Count);
+public sealed record CountSeen(int Count);

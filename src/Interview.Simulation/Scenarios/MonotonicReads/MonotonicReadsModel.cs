@@ -9,10 +9,10 @@ namespace Interview.Simulation.Scenarios.MonotonicReads;
 /// At second t, a replica with lag d returns t - d. A drop is a read that returns less than the previous read. With
 /// random routing, the sampled run always has a drop if one is possible.
 /// </remarks>
-internal sealed class MonotonicReadsModel
+public sealed class MonotonicReadsModel
 {
-    public const int Reads = 10;
-    public const int Start = 10;
+    internal const int Reads = 10;
+    internal const int Start = 10;
 
     /// <summary>With failover, the last read (counted from 0) that A answers.</summary>
     private const int LastBeforeFailover = 5;
@@ -63,7 +63,7 @@ internal sealed class MonotonicReadsModel
     public bool CanPairDrop => LagDifference > IntervalSeconds;
 
     /// <summary>Returns a replica's lag, in seconds.</summary>
-    public int LagOf(int replica) => _lags[replica];
+    internal int LagOf(int replica) => _lags[replica];
 
     private IEnumerable<CountRead> Route(Xoshiro256 random)
     {

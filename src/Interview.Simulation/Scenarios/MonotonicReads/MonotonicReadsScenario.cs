@@ -4,7 +4,7 @@ using Interview.Simulation.Kernel.Runs;
 namespace Interview.Simulation.Scenarios.MonotonicReads;
 
 /// <summary>A scenario in which a counter seems to go backward when read from replicas with different lags.</summary>
-public sealed class MonotonicReadsScenario : IPlayableScenario
+internal sealed class MonotonicReadsScenario : IPlayableScenario
 {
     internal const string LagOfA = "lag-a";
     internal const string LagOfB = "lag-b";

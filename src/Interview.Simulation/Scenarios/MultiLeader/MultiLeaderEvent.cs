@@ -1,7 +1,7 @@
 namespace Interview.Simulation.Scenarios.MultiLeader;
 
 /// <summary>What a message between the regions carries, or what happens when one arrives.</summary>
-internal enum MultiLeaderEvent
+public enum MultiLeaderEvent
 {
     /// <summary>The message carries the west's write.</summary>
     CopyOfEggs,

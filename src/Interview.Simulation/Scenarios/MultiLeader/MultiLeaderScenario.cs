@@ -9,7 +9,7 @@ using static Interview.Simulation.Scenarios.MultiLeader.ConflictPolicies;
 namespace Interview.Simulation.Scenarios.MultiLeader;
 
 /// <summary>A scenario that shows how often writes in two active regions conflict, and which are lost.</summary>
-public sealed class MultiLeaderScenario : IPlayableScenario
+internal sealed class MultiLeaderScenario : IPlayableScenario
 {
     internal const string Rate = "rate";
     internal const string Delay = "delay";

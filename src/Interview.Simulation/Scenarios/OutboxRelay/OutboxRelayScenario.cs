@@ -5,7 +5,7 @@ using Interview.Simulation.Kernel.Runs;
 namespace Interview.Simulation.Scenarios.OutboxRelay;
 
 /// <summary>A scenario that shows whether outbox relays deliver every event to the broker, and in order.</summary>
-public sealed class OutboxRelayScenario : IPlayableScenario
+internal sealed class OutboxRelayScenario : IPlayableScenario
 {
     internal const string Relay = "relay";
     internal const string Relays = "relays";

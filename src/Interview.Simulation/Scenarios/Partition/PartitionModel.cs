@@ -14,7 +14,7 @@ namespace Interview.Simulation.Scenarios.Partition;
 /// S. Gilbert, N. Lynch, "Brewer's Conjecture", SIGACT News 33(2), 2002. The clients write one after the other, client
 /// 1 first, and then each reads the key that it wrote.
 /// </remarks>
-internal sealed record PartitionModel(
+public sealed record PartitionModel(
     ImmutableArray<int> Sides, string Policy, int Keys, int Seconds, bool HasWitness)
 {
     /// <summary>Whether a write needs a majority, wherever it's made.</summary>
@@ -107,9 +107,9 @@ internal sealed record PartitionModel(
             settings.IsOn(PartitionScenario.Witness));
     }
 
-    public static string Name(int side) => $"{(char)('A' + side)}";
+    internal static string Name(int side) => $"{(char)('A' + side)}";
 
-    public int KeyOf(int client) => client % Keys;
+    internal int KeyOf(int client) => client % Keys;
 
     public int VotesOf(int side)
     {
@@ -117,7 +117,7 @@ internal sealed record PartitionModel(
         return reachesWitness ? Sides[side] + 1 : Sides[side];
     }
 
-    public bool HasMajority(int side) => VotesOf(side) >= Majority;
+    internal bool HasMajority(int side) => VotesOf(side) >= Majority;
 
     /// <summary>Whether a side accepts writes. The old leader is on the last side.</summary>
     public bool Answers(int side) => Policy switch
@@ -129,7 +129,7 @@ internal sealed record PartitionModel(
 
     public bool AnswersReads(int side) => Policy == PartitionScenario.LocalReads || Answers(side);
 
-    public int SideOf(int client)
+    internal int SideOf(int client)
     {
         var side = 0;
         var endOfSide = Sides[0];

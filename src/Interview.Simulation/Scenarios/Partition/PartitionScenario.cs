@@ -12,10 +12,10 @@ public sealed class PartitionScenario : IPlayableScenario
     internal const string SideA = "a";
     internal const string SideB = "b";
     internal const string Policy = "policy";
-    internal const string AcceptEverywhere = "accept";
-    internal const string MajorityOnly = "majority";
-    internal const string LocalReads = "local-reads";
-    internal const string OldLeader = "old-leader";
+    public const string AcceptEverywhere = "accept";
+    public const string MajorityOnly = "majority";
+    public const string LocalReads = "local-reads";
+    public const string OldLeader = "old-leader";
     internal const string Keys = "keys";
     internal const string Duration = "duration";
     internal const string Witness = "witness";

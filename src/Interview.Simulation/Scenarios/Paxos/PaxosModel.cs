@@ -10,7 +10,7 @@ namespace Interview.Simulation.Scenarios.Paxos;
 /// The first acceptors have accepted X in round 1, whose other requests are still in flight. The configured acceptors
 /// have since promised round 2 to proposer 2, which can propose only if they're a majority.
 /// </remarks>
-internal sealed class PaxosModel
+public sealed class PaxosModel
 {
     private const int MaxRound = 4;
 
@@ -90,22 +90,22 @@ internal sealed class PaxosModel
     /// <summary>A bitmask of the first <see cref="AcceptedBy"/> acceptors.</summary>
     private ulong AcceptorsWithX => (1UL << AcceptedBy) - 1;
 
-    public SynodNode Node() => new(new SynodOptions(Acceptors, AcceptedBy, Answering, Adopts, Duel, BackOff));
+    internal SynodNode Node() => new(new SynodOptions(Acceptors, AcceptedBy, Answering, Adopts, Duel, BackOff));
 
     /// <summary>Creates the cluster, bounded at round 4, which covers every interaction of two proposers.</summary>
-    public static ClusterSystem<SynodProcess, SynodMessage> System(SynodNode node) =>
+    internal static ClusterSystem<SynodProcess, SynodMessage> System(SynodNode node) =>
         new(node, new ClusterOptions(node.Processes, Network.Unordered) { Faults = new FaultBudget(Drop: 1) })
         {
             Within = state => state.Nodes.All(process => process.Round <= MaxRound),
         };
 
-    public static bool TwoAreChosen(SynodNode node, ClusterState<SynodProcess, SynodMessage> state)
+    internal static bool TwoAreChosen(SynodNode node, ClusterState<SynodProcess, SynodMessage> state)
     {
         var first = state.Nodes[node.FirstProposer].Chosen;
         var second = state.Nodes[node.SecondProposer].Chosen;
         return first != second && first != SynodProcess.NoValue && second != SynodProcess.NoValue;
     }
 
-    public static Property<ClusterState<SynodProcess, SynodMessage>> OneValue(SynodNode node) => new(
+    internal static Property<ClusterState<SynodProcess, SynodMessage>> OneValue(SynodNode node) => new(
         PaxosScenario.OneValue, PropertyKind.Never, state => TwoAreChosen(node, state));
 }

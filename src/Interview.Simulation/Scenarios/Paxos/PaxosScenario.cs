@@ -8,7 +8,7 @@ namespace Interview.Simulation.Scenarios.Paxos;
 /// <summary>
 /// A scenario that shows which value a second Paxos proposer must adopt, and what happens if it doesn't.
 /// </summary>
-public sealed class PaxosScenario : IPlayableScenario
+internal sealed class PaxosScenario : IPlayableScenario
 {
     internal const string Acceptors = "acceptors";
     internal const string AcceptedBy = "accepted";

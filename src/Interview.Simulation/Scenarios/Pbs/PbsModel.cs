@@ -15,7 +15,7 @@ namespace Interview.Simulation.Scenarios.Pbs;
 /// <param name="Spreading">How versions propagate, or null if they don't.</param>
 /// <param name="ReadMs">t, the time from the acknowledgment to the read, in milliseconds.</param>
 /// <param name="Target">The share of reads, from 0 to 1, that should return one of the k newest.</param>
-internal sealed record PbsModel(
+public sealed record PbsModel(
     QuorumSystem System, int Versions, QuorumPropagation? Spreading, int ReadMs, double Target)
 {
     private const int MaxDigits = 9;
@@ -50,7 +50,7 @@ internal sealed record PbsModel(
     }
 
     /// <summary>Returns the probability of reading one of the given number of newest versions.</summary>
-    public Explained<FactValue> GetFreshChance(int versions)
+    internal Explained<FactValue> GetFreshChance(int versions)
     {
         if (Spreading is null)
         {
@@ -73,7 +73,7 @@ internal sealed record PbsModel(
         : 1 - Math.Pow(Spreading.Miss(readMs).Value, versions);
 
     /// <summary>Formats a probability as a percentage, showing 100% only if no read can be stale.</summary>
-    public string FormatChance(double chance)
+    internal string FormatChance(double chance)
     {
         if (!CanMiss)
         {
@@ -92,7 +92,7 @@ internal sealed record PbsModel(
         return "over 99.9999999%";
     }
 
-    public Estimate Sample(int versions, int trials, Xoshiro256 random) => new(() =>
+    internal Estimate Sample(int versions, int trials, Xoshiro256 random) => new(() =>
     {
         if (Spreading is null)
         {

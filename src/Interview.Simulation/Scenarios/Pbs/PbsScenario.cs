@@ -7,7 +7,7 @@ namespace Interview.Simulation.Scenarios.Pbs;
 /// <summary>
 /// A scenario on probabilistically bounded staleness: how often a read is fresh when quorums don't have to overlap.
 /// </summary>
-public sealed class PbsScenario : IScenario
+internal sealed class PbsScenario : IScenario
 {
     internal const string Replicas = "n";
     internal const string WriteQuorum = "w";

@@ -1,7 +1,7 @@
 namespace Interview.Simulation.Scenarios.Quorum;
 
 /// <summary>The data of the scenario's trace events.</summary>
-internal enum QuorumEvent
+public enum QuorumEvent
 {
     WriteAcknowledged,
     ReplicaReturned,

@@ -5,26 +5,26 @@ using Interview.Simulation.Kernel;
 namespace Interview.Simulation.Scenarios.Quorum;
 
 /// <summary>The facts of the scenario <c>quorum</c>.</summary>
-internal static class QuorumFacts
+public static class QuorumFacts
 {
-    public static readonly FactDefinition Overlap = new(
+    internal static readonly FactDefinition Overlap = new(
         "overlap",
         "Overlap",
         "The minimum number of replicas that any read quorum shares with any write quorum.",
         "replicas");
 
-    public static readonly FactDefinition WriteTolerates = new(
+    internal static readonly FactDefinition WriteTolerates = new(
         "write-tolerates", "Crashes that writes survive", "How many replicas can be down while writes still work.",
         "crashes");
 
-    public static readonly FactDefinition ReadTolerates = new(
+    internal static readonly FactDefinition ReadTolerates = new(
         "read-tolerates", "Crashes that reads survive", "How many replicas can be down while reads still work.",
         "crashes");
 
-    public static readonly FactDefinition WriteSetsMeet = new(
+    internal static readonly FactDefinition WriteSetsMeet = new(
         "write-sets-meet", "Write quorums overlap", "Whether any two write quorums share a replica.", string.Empty);
 
-    public static readonly FactDefinition Works = new(
+    internal static readonly FactDefinition Works = new(
         "works",
         "What still works",
         "The operations that can reach enough replicas while some are down.",
@@ -36,19 +36,19 @@ internal static class QuorumFacts
         "The chance that a random read quorum misses the acknowledged write, with every replica up throughout.",
         string.Empty);
 
-    public static readonly FactDefinition MissNow = new(
+    internal static readonly FactDefinition MissNow = new(
         "miss-now",
         "Stale read chance now",
         "The same chance for a read among the live replicas, after a write that only they could store.",
         string.Empty);
 
-    public static readonly FactDefinition MissAfterReturn = new(
+    internal static readonly FactDefinition MissAfterReturn = new(
         "miss-after-return",
         "Stale read chance after recovery",
         "The same chance once the down replicas are back, but before they receive the write.",
         string.Empty);
 
-    public static readonly ImmutableArray<FactDefinition> Definitions =
+    internal static readonly ImmutableArray<FactDefinition> Definitions =
         [Overlap, WriteTolerates, ReadTolerates, WriteSetsMeet, Works, Miss, MissNow, MissAfterReturn];
 
     /// <summary>Enough samples to come within one point of the exact value in about a millisecond.</summary>
@@ -58,7 +58,7 @@ internal static class QuorumFacts
     private static readonly WordValue NoRead = new("no read");
 
     /// <summary>Computes all facts of a run, in definition order.</summary>
-    public static ImmutableArray<Fact> Compute(QuorumResult result, ulong seed)
+    internal static ImmutableArray<Fact> Compute(QuorumResult result, ulong seed)
     {
         var system = result.System;
         return

@@ -1,7 +1,7 @@
 namespace Interview.Simulation.Scenarios.Quorum;
 
 /// <summary>The IDs of the clients' lanes, and the roles of the servers' lanes.</summary>
-internal static class QuorumLanes
+public static class QuorumLanes
 {
     public const string Writer = "writer";
     public const string Reader = "reader";

@@ -12,7 +12,7 @@ namespace Interview.Simulation.Scenarios.Quorum;
 /// DeCandia et al., "Dynamo", SOSP 2007, section 4.6). A read queries R live replicas, never a stand-in. It may also
 /// occur after the failed replicas recover but before hinted handoff, which is when a sloppy quorum returns stale data.
 /// </remarks>
-public static class QuorumModel
+internal static class QuorumModel
 {
     /// <summary>Chooses the replicas for a write and a read, so that the read is stale if that's possible.</summary>
     /// <param name="settings">Settings of the scenario <c>quorum</c>.</param>

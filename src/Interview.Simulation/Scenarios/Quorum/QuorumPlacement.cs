@@ -40,12 +40,12 @@ public sealed record QuorumPlacement(
     public bool ReadWorks => LiveAtRead >= System.ReadQuorum;
 
     /// <summary>How many replicas go down after they store the write. If any do, all others are up.</summary>
-    internal int HoldersDown { get; init; }
+    public int HoldersDown { get; init; }
 
-    internal int LiveAtRead => HoldersDown > 0 ? System.Replicas - HoldersDown : Live;
+    public int LiveAtRead => HoldersDown > 0 ? System.Replicas - HoldersDown : Live;
 
     /// <summary>W + R, not counting stand-ins.</summary>
-    internal int QuorumSum => System.WriteQuorum - StandIns + System.ReadQuorum;
+    public int QuorumSum => System.WriteQuorum - StandIns + System.ReadQuorum;
 }
 
 /// <summary>One replica's role in a quorum write and the read that follows it.</summary>

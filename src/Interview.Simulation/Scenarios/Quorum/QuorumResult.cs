@@ -4,7 +4,7 @@ using Interview.Simulation.Traces;
 namespace Interview.Simulation.Scenarios.Quorum;
 
 /// <summary>The result of a <c>quorum</c> run, from which its facts, narration, and picture are made.</summary>
-internal sealed record QuorumResult(QuorumPlacement Placement, bool IsSloppy, Trace Trace)
+public sealed record QuorumResult(QuorumPlacement Placement, bool IsSloppy, Trace Trace)
 {
     public QuorumSystem System => Placement.System;
 

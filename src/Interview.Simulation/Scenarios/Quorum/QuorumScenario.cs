@@ -5,7 +5,7 @@ using Interview.Simulation.Kernel.Runs;
 namespace Interview.Simulation.Scenarios.Quorum;
 
 /// <summary>A scenario that shows which read and write quorum sizes guarantee that a read sees a write.</summary>
-public sealed class QuorumScenario : IPlayableScenario
+internal sealed class QuorumScenario : IPlayableScenario
 {
     internal const string Replicas = "n";
     internal const string WriteQuorum = "w";

@@ -67,7 +67,7 @@ public sealed class InversionModel
     /// <summary>The number of quorum pairs in which the first read returns the new value.</summary>
     public int PairsThatReadNewFirst => Pairs.Count(pair => ReadsNew(pair.First));
 
-    internal bool HasLeader => Readers == QuorumInversionScenario.Leader;
+    public bool HasLeader => Readers == QuorumInversionScenario.Leader;
 
     private ulong AllReplicas => (1UL << Replicas) - 1;
 
@@ -78,12 +78,12 @@ public sealed class InversionModel
     /// write is acknowledged.
     /// </summary>
     /// <param name="set">A bitmask of the replicas that are read.</param>
-    public bool ReadsNew(ulong set) => HasLeader ? IsAcknowledged : (set & Holders) != 0;
+    internal bool ReadsNew(ulong set) => HasLeader ? IsAcknowledged : (set & Holders) != 0;
 
     /// <summary>Determines whether the second read sees the new value, given that the first read did.</summary>
     /// <param name="first">The first read's quorum, as a bitmask of replicas.</param>
     /// <param name="second">The second read's quorum, as a bitmask of replicas.</param>
-    public bool MeetsAfter(ulong first, ulong second)
+    internal bool MeetsAfter(ulong first, ulong second)
     {
         var holdersAfterFirstRead = WriteBack ? Holders | first : Holders;
         return (second & holdersAfterFirstRead) != 0;
@@ -94,7 +94,7 @@ public sealed class InversionModel
     /// </summary>
     /// <param name="first">The first read's quorum, as a bitmask of replicas.</param>
     /// <param name="second">The second read's quorum, as a bitmask of replicas.</param>
-    public InversionRun Run(ulong first, ulong second) => InversionTrace.Run(this, first, second);
+    internal InversionRun Run(ulong first, ulong second) => InversionTrace.Run(this, first, second);
 
     internal InversionRules Rules(ulong first, ulong second) =>
         new(Replicas, WriteQuorum, Answers, WriteBack && !HasLeader, first, second) { HasLeader = HasLeader };
@@ -125,4 +125,4 @@ public sealed class InversionModel
 /// <param name="Trace">The events of the run.</param>
 /// <param name="FirstIsNew">Whether the first read returned the new value.</param>
 /// <param name="SecondIsNew">Whether the second read returned the new value.</param>
-public sealed record InversionRun(Trace Trace, bool FirstIsNew, bool SecondIsNew);
+internal sealed record InversionRun(Trace Trace, bool FirstIsNew, bool SecondIsNew);

@@ -285,9 +285,9 @@ internal enum ReaderStage
 }
 
 /// <summary>A message. The first reader's notification also lists the replicas that responded.</summary>
-internal readonly record struct InversionMessage(InversionMessageKind Kind, bool IsNew, ulong Set = 0);
+public readonly record struct InversionMessage(InversionMessageKind Kind, bool IsNew, ulong Set = 0);
 
-internal enum InversionMessageKind
+public enum InversionMessageKind
 {
     Store,
     Stored,

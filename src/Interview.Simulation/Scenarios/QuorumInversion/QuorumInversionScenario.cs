@@ -8,7 +8,7 @@ namespace Interview.Simulation.Scenarios.QuorumInversion;
 /// <summary>
 /// A scenario in which, during an unfinished quorum write, a later read can return an older value than an earlier read.
 /// </summary>
-public sealed class QuorumInversionScenario : IPlayableScenario
+internal sealed class QuorumInversionScenario : IPlayableScenario
 {
     internal const string Replicas = "n";
     internal const string WriteQuorum = "w";

@@ -5,12 +5,12 @@ using Interview.Simulation.Sandbox.Systems;
 namespace Interview.Simulation.Scenarios.RaftElection;
 
 /// <summary>The sandbox's Raft cluster, once it has dealt with the faults in the scenario's settings.</summary>
-internal sealed class RaftCluster
+public sealed class RaftCluster
 {
-    public const string NoActs = "none";
+    internal const string NoActs = "none";
 
     /// <summary>By then, a healthy cluster has a leader, and has saved a write.</summary>
-    public const int OpeningMs = 4_000;
+    internal const int OpeningMs = 4_000;
 
     /// <summary>How long the run is watched after its last fault.</summary>
     private const int WatchMs = 10_000;
@@ -62,7 +62,7 @@ internal sealed class RaftCluster
     /// <summary>How many servers a server can reach, including itself.</summary>
     public int CountReachable(int server) => Servers.Count(other => other.Up && !IsCut(server, other.Node));
 
-    public static bool AreValidActs(string text) => ParseActs(text) is not null;
+    internal static bool AreValidActs(string text) => ParseActs(text) is not null;
 
     public static RaftCluster Of(Settings settings)
     {

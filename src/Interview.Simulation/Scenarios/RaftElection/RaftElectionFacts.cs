@@ -5,37 +5,37 @@ using Interview.Simulation.Kernel;
 namespace Interview.Simulation.Scenarios.RaftElection;
 
 /// <summary>The facts of the scenario <c>raft-election</c>.</summary>
-internal static class RaftElectionFacts
+public static class RaftElectionFacts
 {
-    public static readonly FactDefinition Risk = new(
+    internal static readonly FactDefinition Risk = new(
         "risk",
         "Two close timeouts",
         "The chance that the two earliest timeouts are less than one message delay apart.",
         string.Empty);
 
-    public static readonly FactDefinition Split = new(
+    internal static readonly FactDefinition Split = new(
         "split",
         "Split vote",
         "The chance that the first round has no winner.",
         string.Empty);
 
-    public static readonly FactDefinition Earliest = new(
+    internal static readonly FactDefinition Earliest = new(
         "mean-earliest", "Mean earliest timeout", "When the first follower starts an election, on average.",
         "milliseconds");
 
-    public static readonly FactDefinition Majority = new(
+    internal static readonly FactDefinition Majority = new(
         "majority", "Majority", "The votes that a leader needs.", "votes");
 
-    public static readonly FactDefinition Votes = new(
+    internal static readonly FactDefinition Votes = new(
         "votes", "Votes", "How many votes the candidate can get, including its own.", "votes");
 
-    public static readonly FactDefinition Voters = new(
+    internal static readonly FactDefinition Voters = new(
         "voters", "Voters", "The servers whose logs let them vote for the candidate.", string.Empty);
 
-    public static readonly FactDefinition CanWin = new(
+    internal static readonly FactDefinition CanWin = new(
         "can-win", "Can win", "Whether the candidate can get a majority.", string.Empty);
 
-    public static readonly FactDefinition PossibleLeaders = new(
+    internal static readonly FactDefinition PossibleLeaders = new(
         "possible-leaders", "Possible leaders", "The servers that can get a majority.", string.Empty);
 
     public static readonly FactDefinition ServersUp = new(
@@ -44,18 +44,18 @@ internal static class RaftElectionFacts
     public static readonly FactDefinition Leader = new(
         "leader", "Leader", "The server that leads the running cluster after its faults, or none.", string.Empty);
 
-    public static readonly ImmutableArray<FactDefinition> Definitions =
+    internal static readonly ImmutableArray<FactDefinition> Definitions =
         [Risk, Split, Earliest, Majority, Votes, Voters, CanWin, PossibleLeaders, ServersUp, Leader];
 
     private const int Digits = 6;
     private const int Trials = 20_000;
     private const int Rounds = 4_000;
 
-    public static void AddFacts(RaftCluster cluster, RunBuilder run) => run
+    internal static void AddFacts(RaftCluster cluster, RunBuilder run) => run
         .Fact(ServersUp.Name, new WholeValue(cluster.ServersUp))
         .Fact(Leader.Name, new WordValue(cluster.Leader is { } leader ? cluster.Settled.Names[leader.Node] : "none"));
 
-    public static void AddFacts(RaftElectionModel model, ulong seed, RunBuilder run)
+    internal static void AddFacts(RaftElectionModel model, ulong seed, RunBuilder run)
     {
         var timeouts = model.Timeouts;
         var delay = model.DelayMs;

@@ -16,15 +16,15 @@ public sealed class RaftElectionScenario : IPlayableScenario
     internal const string LeaderIsUp = "leader-up";
     internal const string Candidate = "candidate";
 
-    internal const string View = "view";
+    public const string View = "view";
     internal const string OddsView = "odds";
-    internal const string ClusterView = "cluster";
-    internal const string ClusterServers = "servers";
-    internal const string Rule = "rule";
-    internal const string Acts = "acts";
+    public const string ClusterView = "cluster";
+    public const string ClusterServers = "servers";
+    public const string Rule = "rule";
+    public const string Acts = "acts";
     internal const string ClusterSeed = "cluster-seed";
 
-    internal const string ClusterIsSafe = "cluster-safe";
+    public const string ClusterIsSafe = "cluster-safe";
 
     /// <inheritdoc/>
     public string Id => "raft-election";

@@ -8,7 +8,7 @@ namespace Interview.Simulation.Scenarios.RaftFigure8;
 /// A scenario that shows why a Raft leader must not commit earlier terms' entries by counting replicas.
 /// </summary>
 /// <remarks>Runs figure 8 of the Raft paper, from (b) on, using <see cref="RaftNode"/>.</remarks>
-public sealed class RaftFigure8Scenario : IPlayableScenario
+internal sealed class RaftFigure8Scenario : IPlayableScenario
 {
     internal const string Rule = "rule";
     internal const string AnyTerm = "any-term";

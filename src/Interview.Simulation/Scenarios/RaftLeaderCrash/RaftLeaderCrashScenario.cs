@@ -6,7 +6,7 @@ namespace Interview.Simulation.Scenarios.RaftLeaderCrash;
 
 /// <summary>A scenario that shows what happens to a partly replicated command when the Raft leader crashes.</summary>
 /// <remarks>Every possible next leader is tried with the code of <see cref="RaftNode"/>.</remarks>
-public sealed class RaftLeaderCrashScenario : IPlayableScenario
+internal sealed class RaftLeaderCrashScenario : IPlayableScenario
 {
     internal const string Copies = "copies";
     internal const string Acknowledged = "acknowledged";

@@ -4,10 +4,10 @@ using Interview.Simulation.Formulas.RateLimiting;
 namespace Interview.Simulation.Scenarios.RateLimit;
 
 /// <summary>Simulates one rate limiter. All counters get the same requests, so it represents them all.</summary>
-internal sealed class RateLimitModel
+public sealed class RateLimitModel
 {
-    public const int MinuteMs = 60_000;
-    public const int BeforeMs = 59_000;
+    internal const int MinuteMs = 60_000;
+    internal const int BeforeMs = 59_000;
     private const int EvenSpanMs = 2_000;
 
     private readonly int _spanSeconds;
@@ -70,9 +70,9 @@ internal sealed class RateLimitModel
     }
 
     /// <summary>Returns the maximum requests that all counters admit in any interval of the given length.</summary>
-    public long Bound(int seconds) => Counters * GetMaxAdmitted(seconds * 1000L).Value;
+    internal long Bound(int seconds) => Counters * GetMaxAdmitted(seconds * 1000L).Value;
 
-    public void AddFacts(RunBuilder run)
+    internal void AddFacts(RunBuilder run)
     {
         var span = GetMaxAdmitted(_spanSeconds * 1000L);
         var minute = GetMaxAdmitted(MinuteMs);

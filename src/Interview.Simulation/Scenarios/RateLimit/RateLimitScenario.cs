@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Simulation.Scenarios.RateLimit;
 
 /// <summary>A scenario that shows how many requests a per-minute rate limit actually admits.</summary>
-public sealed class RateLimitScenario : IScenario
+internal sealed class RateLimitScenario : IScenario
 {
     internal const string Algorithm = "algorithm";
     internal const string Limit = "limit";

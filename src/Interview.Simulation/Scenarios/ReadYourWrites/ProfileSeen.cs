@@ -1,4 +1,4 @@
 namespace Interview.Simulation.Scenarios.ReadYourWrites;
 
 /// <summary>The data of the event in which the client gets the answer to a read.</summary>
-internal sealed record ProfileSeen(bool IsStale);
+public sealed record ProfileSeen(bool IsStale);

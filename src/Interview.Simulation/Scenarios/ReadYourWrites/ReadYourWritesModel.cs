@@ -8,10 +8,10 @@ namespace Interview.Simulation.Scenarios.ReadYourWrites;
 /// The write is visible on the leader immediately, and on every replica from second <see cref="Lag"/> on. With a window
 /// w, the leader serves reads before second w. Other events in a given second precede that second's read.
 /// </remarks>
-internal sealed class ReadYourWritesModel
+public sealed class ReadYourWritesModel
 {
     public const int Reads = 30;
-    public const string Client = "client";
+    internal const string Client = "client";
     private const string Key = "profile";
     private const int OldVersion = 0;
     private const int NewVersion = 1;
@@ -69,7 +69,7 @@ internal sealed class ReadYourWritesModel
     public bool IsSemiSync => _strategy == ReadYourWritesScenario.SemiSync;
 
     /// <summary>Determines whether the leader serves the read at the given second.</summary>
-    public bool IsByLeader(int second) => ReplicaFrom is not { } from || second < from;
+    internal bool IsByLeader(int second) => ReplicaFrom is not { } from || second < from;
 
     private bool IsFresh(int second) => IsByLeader(second) || second >= Lag;
 }

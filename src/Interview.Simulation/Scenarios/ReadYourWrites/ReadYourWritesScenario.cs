@@ -4,7 +4,7 @@ using Interview.Simulation.Kernel.Runs;
 namespace Interview.Simulation.Scenarios.ReadYourWrites;
 
 /// <summary>A scenario in which a client writes to the leader and then reads from lagging replicas.</summary>
-public sealed class ReadYourWritesScenario : IPlayableScenario
+internal sealed class ReadYourWritesScenario : IPlayableScenario
 {
     internal const string Lag = "lag";
     internal const string Strategy = "strategy";

@@ -5,7 +5,7 @@ namespace Interview.Simulation.Scenarios.ReconnectStorm;
 /// <param name="Seconds">The seconds over which the attempts are spread.</param>
 /// <param name="Phones">How many phones try.</param>
 /// <param name="Admitted">How many of them log in successfully.</param>
-internal sealed record LoginRound(int Start, int Seconds, int Phones, int Admitted)
+public sealed record LoginRound(int Start, int Seconds, int Phones, int Admitted)
 {
     /// <summary>How many phones are still offline after the round.</summary>
     public int Left => Phones - Admitted;

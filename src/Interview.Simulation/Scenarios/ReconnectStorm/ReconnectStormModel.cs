@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Simulation.Scenarios.ReconnectStorm;
 
 /// <summary>Simulates phones reconnecting in the <c>reconnect-storm</c> scenario, second by second.</summary>
-internal sealed class ReconnectStormModel
+public sealed class ReconnectStormModel
 {
     public const int Minute = 60;
 
@@ -67,7 +67,7 @@ internal sealed class ReconnectStormModel
     public bool IsBackInAMinute => OfflineSeconds <= Minute;
 
     /// <summary>Returns how many logins succeed, given the number of attempts in one second.</summary>
-    public int CountAdmitted(int attempts)
+    internal int CountAdmitted(int attempts)
     {
         if (attempts <= Capacity)
         {

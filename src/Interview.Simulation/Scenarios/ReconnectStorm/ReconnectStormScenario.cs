@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Simulation.Scenarios.ReconnectStorm;
 
 /// <summary>A scenario in which a server restarts and all its clients try to reconnect at the same time.</summary>
-public sealed class ReconnectStormScenario : IScenario
+internal sealed class ReconnectStormScenario : IScenario
 {
     internal const string Reconnect = "reconnect";
     internal const string Clients = "clients";

@@ -19,7 +19,7 @@ namespace Interview.Simulation.Scenarios.Redlock;
 /// <param name="Restart">Whether and how S1 restarts.</param>
 /// <param name="JumpMs">How far the clock of S2 jumps forward.</param>
 /// <param name="ReachesAll">Whether client 1 reaches every live server, or only a majority.</param>
-internal sealed record RedlockModel(
+public sealed record RedlockModel(
     int Servers, int Down, int TtlMs, int ElapsedMs, string Restart, int JumpMs, bool ReachesAll)
 {
     private const string FirstClient = "C1";
@@ -68,7 +68,7 @@ internal sealed record RedlockModel(
     }
 
     /// <summary>Determines whether a live server responds to client 2. S1 doesn't after a delayed restart.</summary>
-    public bool Answers(int server) => server != S1 || Restart != "delayed";
+    internal bool Answers(int server) => server != S1 || Restart != "delayed";
 
     private bool GrantsToSecondClient(int server) =>
         Answers(server) && GetServerAfterFaults(server).Acquire(SecondClient, TtlMs, ElapsedMs).Holder == SecondClient;

@@ -6,7 +6,7 @@ using Numbers = Interview.Simulation.Formulas.Leases.Redlock;
 namespace Interview.Simulation.Scenarios.Redlock;
 
 /// <summary>A scenario that shows how Redlock's majority-based lock fails when a server loses a key.</summary>
-public sealed class RedlockScenario : IPlayableScenario, IHasDisplayNames
+internal sealed class RedlockScenario : IPlayableScenario, IHasDisplayNames
 {
     internal const string Servers = "n";
     internal const string Down = "down";

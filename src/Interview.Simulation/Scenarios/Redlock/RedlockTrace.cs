@@ -4,7 +4,7 @@ using Interview.Simulation.Traces;
 namespace Interview.Simulation.Scenarios.Redlock;
 
 /// <summary>Builds the trace of both lock attempts, with the restart and clock jump between them.</summary>
-internal sealed class RedlockTrace
+public sealed class RedlockTrace
 {
     private const int FirstClient = 0;
     private const int S1Lane = 1;

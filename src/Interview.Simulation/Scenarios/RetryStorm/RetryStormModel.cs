@@ -10,12 +10,12 @@ namespace Interview.Simulation.Scenarios.RetryStorm;
 /// offered than the capacity; without shedding it then answers nothing in time. Each layer that retries multiplies
 /// the load; a budget caps what each of them may add.
 /// </remarks>
-internal sealed class RetryStormModel
+public sealed class RetryStormModel
 {
     public const int Capacity = 100;
     public const int DipCapacity = 20;
-    public const int DipFrom = 10;
-    public const int DipUntil = 20;
+    internal const int DipFrom = 10;
+    internal const int DipUntil = 20;
     public const int LastStep = 59;
 
     private readonly bool _sheds;
@@ -109,7 +109,7 @@ internal sealed class RetryStormModel
     /// <summary>Formats a number of calls, precisely enough to compare it with the capacity.</summary>
     public static string FormatCalls(decimal calls) => ProseNumber.Rounded((double)calls, Capacity, DipCapacity);
 
-    public int StepsWith(int goodput) => Steps.Count(step => step.Goodput == goodput);
+    internal int StepsWith(int goodput) => Steps.Count(step => step.Goodput == goodput);
 
     private static decimal Power(decimal factor, int exponent)
     {

@@ -4,7 +4,7 @@ using Interview.Simulation.Formulas.Resilience;
 namespace Interview.Simulation.Scenarios.RetryStorm;
 
 /// <summary>A scenario in which retries sustain an overload after its original cause is gone.</summary>
-public sealed class RetryStormScenario : IScenario
+internal sealed class RetryStormScenario : IScenario
 {
     internal const string Load = "load";
     internal const string Attempts = "attempts";

@@ -6,7 +6,7 @@ using Interview.Simulation.Kernel;
 namespace Interview.Simulation.Scenarios.Ring;
 
 /// <summary>The facts of the <c>ring</c> scenario: expected values, and results for 20,000 sample keys.</summary>
-internal static class RingFacts
+public static class RingFacts
 {
     /// <summary>The maximum load on a node, as a multiple of its fair share.</summary>
     public const double MaxLoad = 1.5;
@@ -16,17 +16,17 @@ internal static class RingFacts
 
     private const int MaxNodesListed = 10;
 
-    public static readonly FactDefinition Moved = new(
+    internal static readonly FactDefinition Moved = new(
         "moved", "Expected to move", "The share of all keys that moves, on average over all hash functions.",
         string.Empty);
 
-    public static readonly FactDefinition Reshuffles = new(
+    internal static readonly FactDefinition Reshuffles = new(
         "reshuffles", "Old nodes swap keys", "Whether keys move between nodes that both stay.", string.Empty);
 
     private static readonly FactDefinition Donors = new(
         "donors", "Source nodes", "How many nodes give up sample keys.", "nodes");
 
-    public static readonly ImmutableArray<FactDefinition> Definitions =
+    internal static readonly ImmutableArray<FactDefinition> Definitions =
     [
         Moved,
         new(
@@ -48,7 +48,7 @@ internal static class RingFacts
             "Standard deviation of a node's share before the change, divided by its mean.", string.Empty),
     ];
 
-    public static void AddFacts(RunBuilder builder, RingPlacement placement, KeyMovement movement, ulong seed)
+    internal static void AddFacts(RunBuilder builder, RingPlacement placement, KeyMovement movement, ulong seed)
     {
         var moved = Expected(placement);
         var largest = Largest(placement);
@@ -79,14 +79,14 @@ internal static class RingFacts
     /// <summary>
     /// Returns a description of the most loaded node, before or after the change, and its multiple of the fair share.
     /// </summary>
-    public static (string Node, double Load) Fullest(RingPlacement placement)
+    internal static (string Node, double Load) Fullest(RingPlacement placement)
     {
         var before = Heaviest(placement, placement.Before, placement.NodesBefore, "before");
         var after = Heaviest(placement, placement.After, placement.NodesAfter, "after");
         return before.Load >= after.Load ? before : after;
     }
 
-    public static string Balance(string node, double load) =>
+    internal static string Balance(string node, double load) =>
         $"{node} the change, at most {ProseNumber.Rounded(load, 1, MaxLoad)} times the fair share.";
 
     /// <summary>

@@ -10,7 +10,7 @@ namespace Interview.Simulation.Scenarios.Ring;
 /// <param name="Points">The number of ring points (virtual nodes) per node.</param>
 /// <param name="Before">The owner of each key before.</param>
 /// <param name="After">The owner of each key after.</param>
-internal sealed record RingPlacement(
+public sealed record RingPlacement(
     string Scheme, int NodesBefore, int NodesAfter, int Points, ImmutableArray<int> Before, ImmutableArray<int> After)
 {
     public const int Keys = 20_000;
@@ -72,9 +72,9 @@ internal sealed record RingPlacement(
     /// <summary>The ring with every node that's there before or after the change.</summary>
     public HashRing CreateRing() => new([.. Numbers.Select(number => $"n{number}")], Points, Md5Position.Of);
 
-    public string NameOf(int node) => $"n{Numbers[node]}";
+    internal string NameOf(int node) => $"n{Numbers[node]}";
 
-    public KeyMovement Movement() => KeyMovement.Between(Before, After, Changed);
+    internal KeyMovement Movement() => KeyMovement.Between(Before, After, Changed);
 
     /// <summary>Counts the keys that each node owns.</summary>
     public static ImmutableArray<int> Counts(ImmutableArray<int> owners, int nodes)

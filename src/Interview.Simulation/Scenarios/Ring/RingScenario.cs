@@ -15,7 +15,7 @@ public sealed class RingScenario : IScenario
     internal const string Key = "key";
 
     /// <summary>How many of the sample keys a picture shows.</summary>
-    internal const int KeysShown = 24;
+    public const int KeysShown = 24;
 
     /// <inheritdoc/>
     public string Id => "ring";

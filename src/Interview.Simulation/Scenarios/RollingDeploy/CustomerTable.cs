@@ -2,7 +2,7 @@ namespace Interview.Simulation.Scenarios.RollingDeploy;
 
 /// <summary>A table of customers that starts with one column for their phone numbers.</summary>
 /// <remarks>Customers with a number in the same columns are equivalent, so only counts are stored.</remarks>
-internal sealed class CustomerTable
+public sealed class CustomerTable
 {
     /// <summary>The old column.</summary>
     public const int Phone = 1;
@@ -40,7 +40,7 @@ internal sealed class CustomerTable
     public int? NumbersIn(int column) => HasAny(_columns, column) ? Count(kind => HasAny(kind, column)) : null;
 
     /// <summary>Determines whether the table has every column that a version writes.</summary>
-    public bool Accepts(DeployVersion version) => (version.Writes & ~_columns) == 0;
+    internal bool Accepts(DeployVersion version) => (version.Writes & ~_columns) == 0;
 
     /// <summary>Adds, copies, renames, or drops a column.</summary>
     /// <param name="step">The step of the plan.</param>

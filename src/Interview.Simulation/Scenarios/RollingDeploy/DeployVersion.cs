@@ -4,7 +4,7 @@ namespace Interview.Simulation.Scenarios.RollingDeploy;
 /// <param name="Name">The display name, for use in a sentence.</param>
 /// <param name="Writes">The columns that the version writes a phone number to.</param>
 /// <param name="Reads">The column that the version reads a phone number from.</param>
-internal sealed record DeployVersion(string Name, int Writes, int Reads)
+public sealed record DeployVersion(string Name, int Writes, int Reads)
 {
     public static readonly DeployVersion Old = new("the old version", CustomerTable.Phone, CustomerTable.Phone);
 

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Simulation.Scenarios.RollingDeploy;
 
 /// <summary>A scenario in which a column is renamed while old and new code share the table.</summary>
-public sealed class RollingDeployScenario : IScenario
+internal sealed class RollingDeployScenario : IScenario
 {
     internal const string Plan = "plan";
     internal const string Pods = "pods";

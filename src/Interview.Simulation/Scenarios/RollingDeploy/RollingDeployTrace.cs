@@ -151,4 +151,4 @@ internal sealed class RollingDeployTrace(RollingDeployModel model)
 }
 
 /// <summary>A step of the plan, with the pods' version and the customer counts after it.</summary>
-internal sealed record FinishedStep(string Name, DeployVersion Version, int Stored, int Unseen, int Failed);
+public sealed record FinishedStep(string Name, DeployVersion Version, int Stored, int Unseen, int Failed);

@@ -9,14 +9,14 @@ namespace Interview.Simulation.Scenarios.Saga;
 public sealed class SagaScenario : IPlayableScenario, IHasDisplayNames
 {
     internal const string Steps = "n";
-    internal const string Failing = "k";
-    internal const string FailureRate = "q";
+    public const string Failing = "k";
+    public const string FailureRate = "q";
     internal const string Retry = "retry";
-    internal const string Pending = "pending";
-    internal const string Reader = "reader";
+    public const string Pending = "pending";
+    public const string Reader = "reader";
     internal const string AllDone = "all done";
     internal const string AllCompensated = "all compensated";
-    internal const string HalfCompensated = "half compensated";
+    public const string HalfCompensated = "half compensated";
 
     /// <inheritdoc/>
     public string Id => "saga";

@@ -5,7 +5,7 @@ namespace Interview.Simulation.Scenarios.SchemaChange;
 /// <param name="EndMs">When it gives up or is done, in milliseconds.</param>
 /// <param name="GetsLock">Whether it gets its lock.</param>
 /// <param name="Rate">The requests per second that use the table.</param>
-internal sealed record MigrationAttempt(long StartMs, long EndMs, bool GetsLock, int Rate)
+public sealed record MigrationAttempt(long StartMs, long EndMs, bool GetsLock, int Rate)
 {
     private const long MsPerSecond = 1000;
     private const long MicrosecondsPerSecond = 1_000_000;
@@ -22,11 +22,11 @@ internal sealed record MigrationAttempt(long StartMs, long EndMs, bool GetsLock,
 
     /// <summary>Returns a blocked request's arrival time, in microseconds.</summary>
     /// <param name="index">The request's zero-based position in the queue.</param>
-    public long ArrivesAtMicroseconds(long index) => (First + index) * MicrosecondsPerSecond / Rate;
+    internal long ArrivesAtMicroseconds(long index) => (First + index) * MicrosecondsPerSecond / Rate;
 
     /// <summary>Returns the seconds from the start of the attempt to a blocked request's arrival.</summary>
     /// <param name="index">The request's zero-based position in the queue.</param>
-    public Fraction SecondsUntil(long index) =>
+    internal Fraction SecondsUntil(long index) =>
         Fraction.Of(((First + index) * MsPerSecond) - (StartMs * Rate), MsPerSecond * Rate);
 
     /// <summary>Returns the number of the first request that arrives at or after the given time.</summary>

@@ -1,7 +1,7 @@
 namespace Interview.Simulation.Scenarios.SchemaChange;
 
 /// <summary>What ends a migration's wait for its lock.</summary>
-internal enum MigrationEvent
+public enum MigrationEvent
 {
     /// <summary>No one is using the table, so the migration gets its lock at once.</summary>
     LockGranted,

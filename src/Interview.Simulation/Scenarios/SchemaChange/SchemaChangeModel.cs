@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Simulation.Scenarios.SchemaChange;
 
 /// <summary>A migration's lock attempts in <c>schema-change</c>, and the requests that they block.</summary>
-internal sealed class SchemaChangeModel
+public sealed class SchemaChangeModel
 {
     private const int MsPerSecond = 1000;
 

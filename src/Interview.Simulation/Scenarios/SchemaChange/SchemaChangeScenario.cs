@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Simulation.Scenarios.SchemaChange;
 
 /// <summary>A scenario in which requests queue up behind a migration that's waiting for a table lock.</summary>
-public sealed class SchemaChangeScenario : IScenario
+internal sealed class SchemaChangeScenario : IScenario
 {
     internal const string Report = "report";
     internal const string Rate = "rate";

@@ -5,14 +5,14 @@ using Interview.Simulation.Traces;
 namespace Interview.Simulation.Scenarios.ShuffleSharding;
 
 /// <summary>A scenario that shows the blast radius of a tenant whose requests crash every server they reach.</summary>
-internal sealed class ShuffleShardingScenario : IScenario
+public sealed class ShuffleShardingScenario : IScenario
 {
     internal const string Assignment = "assignment";
     internal const string Servers = "servers";
     internal const string Size = "size";
     internal const string Retry = "retry";
-    internal const string All = "all";
-    internal const string Shuffled = "shuffled";
+    public const string All = "all";
+    public const string Shuffled = "shuffled";
 
     private const string Shards = "shards";
     private const string LoseAll = "lose-all";

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Simulation.Scenarios.ShuffleSharding;
 
 /// <summary>The assignment of servers to tenants, and the impact when one tenant crashes all of its own.</summary>
-internal sealed class TenantShards(Settings settings)
+public sealed class TenantShards(Settings settings)
 {
     private const int MaxShown = 10;
 

@@ -18,14 +18,14 @@ public sealed record StaleLeaderModel(
     string Mode, int HealsAt, int ElectedAt, int WriteAt, int ReadAt, int Lease, decimal Rate)
 {
     /// <summary>The result of a read that returns the value from before the write.</summary>
-    public const string OldValue = "old value";
+    internal const string OldValue = "old value";
     /// <summary>The result of a read that returns the newly written value.</summary>
-    public const string NewValue = "new value";
+    internal const string NewValue = "new value";
     /// <summary>The result of a read that gets no response.</summary>
     public const string NoAnswer = "no answer";
 
     /// <summary>All possible results of reading from the old leader.</summary>
-    public static ImmutableArray<string> Answers { get; } = [OldValue, NewValue, NoAnswer];
+    internal static ImmutableArray<string> Answers { get; } = [OldValue, NewValue, NoAnswer];
 
     /// <summary>
     /// When the write is committed and acknowledged, in milliseconds: as soon as it's issued and the new leader is

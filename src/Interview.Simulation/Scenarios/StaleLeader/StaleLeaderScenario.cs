@@ -9,7 +9,7 @@ public sealed class StaleLeaderScenario : IPlayableScenario
 {
     internal const string Mode = "read";
     internal const string Local = "local";
-    internal const string ReadIndex = "read-index";
+    public const string ReadIndex = "read-index";
     internal const string Lease = "lease";
     internal const string SlowLease = "lease-slow-clock";
     internal const string Isolation = "isolation";

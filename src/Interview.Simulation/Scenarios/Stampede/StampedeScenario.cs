@@ -4,7 +4,7 @@ using Interview.Simulation.Kernel.Runs;
 namespace Interview.Simulation.Scenarios.Stampede;
 
 /// <summary>A scenario that shows how many times a value is recomputed when a hot cache key expires.</summary>
-public sealed class StampedeScenario : IPlayableScenario
+internal sealed class StampedeScenario : IPlayableScenario
 {
     internal const string Rate = "rate";
     internal const string Recompute = "recompute";

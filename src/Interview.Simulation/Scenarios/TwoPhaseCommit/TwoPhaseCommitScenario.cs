@@ -8,19 +8,19 @@ namespace Interview.Simulation.Scenarios.TwoPhaseCommit;
 public sealed class TwoPhaseCommitScenario : IPlayableScenario
 {
     internal const string Participants = "n";
-    internal const string Crash = "crash";
-    internal const string Peers = "peers";
-    internal const string Replicated = "replicated";
-    internal const string NoVoter = "no";
-    internal const string NoCrash = "none";
+    public const string Crash = "crash";
+    public const string Peers = "peers";
+    public const string Replicated = "replicated";
+    public const string NoVoter = "no";
+    public const string NoCrash = "none";
 
     // The points at which the coordinator can crash.
-    internal const string BeforeVotes = "p0";
-    internal const string AfterFirstVote = "p1";
-    internal const string AfterLastVote = "p2";
-    internal const string AfterLogging = "p3";
-    internal const string AfterTellingOne = "p4";
-    internal const string AfterTellingAll = "p5";
+    public const string BeforeVotes = "p0";
+    public const string AfterFirstVote = "p1";
+    public const string AfterLastVote = "p2";
+    public const string AfterLogging = "p3";
+    public const string AfterTellingOne = "p4";
+    public const string AfterTellingAll = "p5";
 
     /// <inheritdoc/>
     public string Id => "two-phase-commit";

@@ -4,10 +4,10 @@ using Interview.Simulation.Formulas;
 namespace Interview.Simulation.Scenarios.UniqueIds;
 
 /// <summary>The numbers of IDs and duplicates that a scheme creates, in closed form.</summary>
-internal sealed class UniqueIdsModel
+public sealed class UniqueIdsModel
 {
     /// <summary>The length of the run for clock-based schemes.</summary>
-    public const int RunMs = 2000;
+    internal const int RunMs = 2000;
 
     /// <summary>What the clock is about to show when it's set back.</summary>
     public const int ChangeMs = 1000;
@@ -95,9 +95,9 @@ internal sealed class UniqueIdsModel
     private double ChancePerId => Math.ScaleB(1, -Bits);
 
     /// <summary>Formats a count with thousands separators, such as <c>1,000</c>.</summary>
-    public static string Text(double count) => Figure.Grouped(count, 0);
+    internal static string Text(double count) => Figure.Grouped(count, 0);
 
-    public void AddFacts(RunBuilder run)
+    internal void AddFacts(RunBuilder run)
     {
         run.Fact(UniqueIdsScenario.Created, new WholeValue(Created), CreatedStep());
         run.Fact(UniqueIdsScenario.Twice, ToFactValue(Duplicates), DuplicatesStep());

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Simulation.Scenarios.UniqueIds;
 
 /// <summary>A scenario that compares distributed ID generation schemes, and shows when they collide.</summary>
-public sealed class UniqueIdsScenario : IScenario
+internal sealed class UniqueIdsScenario : IScenario
 {
     internal const string Scheme = "scheme";
     internal const string Rate = "rate";

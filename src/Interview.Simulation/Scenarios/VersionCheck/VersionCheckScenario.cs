@@ -17,7 +17,7 @@ public sealed class VersionCheckScenario : IPlayableScenario, IHasDisplayNames
     internal const string Lockstep = "lockstep";
     internal const string Blind = "blind";
     internal const string Unlimited = "unlimited";
-    internal const int MaxScheduledWriters = 4;
+    public const int MaxScheduledWriters = 4;
 
     // The indexes of the shared variable and the counter that BuildSystem declares.
     private const int VersionVariable = 0;

@@ -9,7 +9,7 @@ namespace Interview.Simulation.Scenarios.WriteSkew;
 /// <summary>
 /// A scenario in which transactions read the same rows, write different ones, and together violate a constraint.
 /// </summary>
-public sealed class WriteSkewScenario : IPlayableScenario, IHasDisplayNames
+internal sealed class WriteSkewScenario : IPlayableScenario, IHasDisplayNames
 {
     internal const string Level = "level";
     internal const string Repair = "repair";

@@ -9,7 +9,7 @@ namespace Interview.Web.Accounts.Access;
 /// Decides who can view the app's status and manage its users: accounts that were made operators, and those whose email
 /// addresses are in <c>Site:Operators</c>. Both need a confirmed address.
 /// </summary>
-internal sealed class OperatorAuthorizer(IConfiguration configuration, UserManager<Account> accounts)
+public sealed class OperatorAuthorizer(IConfiguration configuration, UserManager<Account> accounts)
 {
     private static readonly char[] Separators = [',', ';', ' '];
 
@@ -17,17 +17,17 @@ internal sealed class OperatorAuthorizer(IConfiguration configuration, UserManag
     public IReadOnlyList<string> Addresses { get; } = ReadConfiguredEmails(configuration);
 
     /// <summary>The email addresses in the setting.</summary>
-    public static string[] ReadConfiguredEmails(IConfiguration configuration) =>
+    internal static string[] ReadConfiguredEmails(IConfiguration configuration) =>
         configuration["Site:Operators"]?.Split(Separators, StringSplitOptions.RemoveEmptyEntries) ?? [];
 
     /// <summary>Whether a user is an operator. It queries the database, so changes apply immediately.</summary>
-    public async Task<bool> IsOperator(ClaimsPrincipal user) =>
+    internal async Task<bool> IsOperator(ClaimsPrincipal user) =>
         user.GetSignInId() is not null && await accounts.GetUserAsync(user) is { } account && IsOperator(account);
 
     /// <summary>Whether an account is an operator.</summary>
-    public bool IsOperator(Account account) =>
+    internal bool IsOperator(Account account) =>
         account.BlockedAt is null && (account.IsOperator || IsConfigured(account));
 
     /// <summary>Determines whether <c>Site:Operators</c> lists the account's confirmed email address.</summary>
-    public bool IsConfigured(Account account) => account.HasConfirmedEmailIn(Addresses);
+    internal bool IsConfigured(Account account) => account.HasConfirmedEmailIn(Addresses);
 }

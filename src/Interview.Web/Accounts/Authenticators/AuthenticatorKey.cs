@@ -18,7 +18,7 @@ public sealed record AuthenticatorKey(string Secret, string Name, string Offer)
         $"otpauth://totp/Interview:{Uri.EscapeDataString(Name)}?secret={Secret}&issuer=Interview&digits=6";
 
     /// <summary>The QR code's dark squares as an SVG path, and its side length.</summary>
-    public (string Path, int Side) DrawQrCode()
+    internal (string Path, int Side) DrawQrCode()
     {
         using var picture = QRCodeGenerator.GenerateQrCode(KeyUri, QRCodeGenerator.ECCLevel.M);
         var path = new StringBuilder();

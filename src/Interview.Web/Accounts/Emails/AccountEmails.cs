@@ -6,11 +6,11 @@ using Microsoft.Extensions.Options;
 namespace Interview.Web.Accounts.Emails;
 
 /// <summary>The complete set of account emails. Each is retried for as long as its link is valid.</summary>
-internal sealed class AccountEmails(
+public sealed class AccountEmails(
     EmailOutbox outbox, SiteUrl site, IOptions<DataProtectionTokenProviderOptions> links, IHttpContextAccessor context)
 {
     /// <summary>Emails a link for creating an account.</summary>
-    public Task SendRegistrationLink(string address, string page, TimeSpan lifetime) => outbox.Send(
+    internal Task SendRegistrationLink(string address, string page, TimeSpan lifetime) => outbox.Send(
         BuildEmail(
             address,
             "Finish creating your account",
@@ -21,7 +21,7 @@ internal sealed class AccountEmails(
         lifetime);
 
     /// <summary>Tells a user who registers again that they already have an account.</summary>
-    public Task SendAlreadyRegistered(Guid account, string address) => outbox.Send(
+    internal Task SendAlreadyRegistered(Guid account, string address) => outbox.Send(
         BuildEmail(
             address,
             "You have an account",
@@ -32,7 +32,7 @@ internal sealed class AccountEmails(
         EmailQueue.MaxLifetime);
 
     /// <summary>Emails a link for choosing a new password.</summary>
-    public Task SendPasswordReset(Guid account, string address, string page) => outbox.Send(
+    internal Task SendPasswordReset(Guid account, string address, string page) => outbox.Send(
         BuildEmail(
             address,
             "Choose a new password",
@@ -43,7 +43,7 @@ internal sealed class AccountEmails(
         links.Value.TokenLifespan);
 
     /// <summary>Emails a link for confirming a new email address.</summary>
-    public Task SendConfirmationLink(Guid account, string address, string page) => outbox.Send(
+    internal Task SendConfirmationLink(Guid account, string address, string page) => outbox.Send(
         BuildEmail(
             address,
             "Confirm your email address",
@@ -54,7 +54,7 @@ internal sealed class AccountEmails(
         links.Value.TokenLifespan);
 
     /// <summary>Notifies the old email address that it has been replaced.</summary>
-    public Task SendEmailChanged(Guid account, string before) => outbox.Send(
+    internal Task SendEmailChanged(Guid account, string before) => outbox.Send(
         BuildEmail(
             before,
             "Your email address was changed",
@@ -66,7 +66,7 @@ internal sealed class AccountEmails(
         EmailQueue.MaxLifetime);
 
     /// <inheritdoc cref="EmailOutbox.SimulateSend"/>
-    public Task SimulateSend() => outbox.SimulateSend();
+    internal Task SimulateSend() => outbox.SimulateSend();
 
     private static Email BuildEmail(string address, string subject, string intro, EmailLink link, string closing) =>
         new(

@@ -6,7 +6,7 @@ using MimeKit;
 namespace Interview.Web.Accounts.Emails;
 
 /// <summary>Sends emails in the background, so a page waits for the database but never for a mail server.</summary>
-internal sealed class EmailOutbox(EmailQueue queue, ILogger<EmailOutbox> log, IEmailTransport? delivery = null)
+public sealed class EmailOutbox(EmailQueue queue, ILogger<EmailOutbox> log, IEmailTransport? delivery = null)
 {
     /// <summary>An attempt ends well before another node can claim its email.</summary>
     private static readonly TimeSpan SendTimeout = EmailQueue.Lease / 2;
@@ -32,7 +32,7 @@ internal sealed class EmailOutbox(EmailQueue queue, ILogger<EmailOutbox> log, IE
     public string? Note => delivery?.Note;
 
     /// <inheritdoc cref="EmailQueue.Add"/>
-    public async Task Send(Email email, Guid? account, TimeSpan lifetime)
+    internal async Task Send(Email email, Guid? account, TimeSpan lifetime)
     {
         if (!IsConfigured)
         {
@@ -44,17 +44,17 @@ internal sealed class EmailOutbox(EmailQueue queue, ILogger<EmailOutbox> log, IE
     }
 
     /// <summary>Takes as long as a real send, so that response times don't reveal who has an account.</summary>
-    public Task SimulateSend() => queue.SimulateAdd();
+    internal Task SimulateSend() => queue.SimulateAdd();
 
     /// <summary>Signals that the database may have new emails.</summary>
-    public void Signal() => _signal.Writer.TryWrite(true);
+    internal void Signal() => _signal.Writer.TryWrite(true);
 
     /// <summary>Completes when the database may have new emails.</summary>
-    public Task WaitForSignal(CancellationToken cancel) => _signal.Reader.ReadAsync(cancel).AsTask();
+    internal Task WaitForSignal(CancellationToken cancel) => _signal.Reader.ReadAsync(cancel).AsTask();
 
     /// <summary>Sends the due emails one at a time. Returns false if sending should pause.</summary>
     /// <param name="cancel">Takes effect only between emails, because an interrupted email might arrive twice.</param>
-    public async Task<bool> SendDue(CancellationToken cancel)
+    internal async Task<bool> SendDue(CancellationToken cancel)
     {
         while (!cancel.IsCancellationRequested && await queue.Take(CancellationToken.None) is { } due)
         {

@@ -3,7 +3,7 @@ using MimeKit;
 namespace Interview.Web.Accounts.Emails;
 
 /// <summary>Delivers emails.</summary>
-internal interface IEmailTransport
+public interface IEmailTransport
 {
     /// <summary>The sender's address.</summary>
     MailboxAddress From { get; }

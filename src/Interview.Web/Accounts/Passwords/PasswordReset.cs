@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Identity;
 namespace Interview.Web.Accounts.Passwords;
 
 /// <summary>Lets the owner of a confirmed address choose a new password.</summary>
-internal sealed class PasswordReset(
+public sealed class PasswordReset(
     UserManager<Account> accounts, AccountEmails mails, CookieValidator cookieValidator)
 {
     private static readonly IdentityResult LinkExpired = IdentityResult.Failed(new IdentityError
@@ -15,7 +15,7 @@ internal sealed class PasswordReset(
     });
 
     /// <summary>Emails an address if it belongs to an account.</summary>
-    public async Task SendResetLink(string email)
+    internal async Task SendResetLink(string email)
     {
         if (await accounts.FindByEmailAsync(email) is { EmailConfirmed: true, BlockedAt: null } account)
         {
@@ -29,7 +29,7 @@ internal sealed class PasswordReset(
 
     /// <summary>The URL at which an account's owner sets a new password, or null if there's no such account.</summary>
     /// <remarks>The URL grants access to the account, so only operators may see it.</remarks>
-    public async Task<string?> CreateResetUrl(string email)
+    internal async Task<string?> CreateResetUrl(string email)
     {
         if (await accounts.FindByEmailAsync(email) is not { } account)
         {
@@ -40,7 +40,7 @@ internal sealed class PasswordReset(
     }
 
     /// <summary>Sets the new password, ends every sign-in, and clears any lockout.</summary>
-    public async Task<IdentityResult> SetPassword(string? id, string? token, string password)
+    internal async Task<IdentityResult> SetPassword(string? id, string? token, string password)
     {
         if (await accounts.FindByIdAsync(id ?? "") is not { } account)
         {
@@ -63,7 +63,7 @@ internal sealed class PasswordReset(
     }
 
     /// <summary>The URL at which an account's owner sets a new password.</summary>
-    public async Task<string> CreateResetUrl(Account account)
+    internal async Task<string> CreateResetUrl(Account account)
     {
         var token = Uri.EscapeDataString(await accounts.GeneratePasswordResetTokenAsync(account));
         return $"/account/reset?account={account.Id}&token={token}";

@@ -11,17 +11,17 @@ namespace Interview.Web.Accounts.SecondFactors;
 /// External providers are trusted to enforce their own policy.
 /// </summary>
 /// <param name="IsOn">Whether a second factor is required.</param>
-internal sealed record SecondFactorRule(bool IsOn)
+public sealed record SecondFactorRule(bool IsOn)
 {
     /// <summary>Reads the setting.</summary>
-    public static SecondFactorRule Read(IConfiguration configuration) =>
+    internal static SecondFactorRule Read(IConfiguration configuration) =>
         new(configuration.IsEnabled("Site:RequireSecondFactor"));
 
     /// <summary>Determines whether a cookie satisfies the rule. A visitor's cookie always does.</summary>
-    public bool Accepts(ClaimsPrincipal user) => !IsOn || user.GetSignInId() is null || user.HasBothFactors();
+    internal bool Accepts(ClaimsPrincipal user) => !IsOn || user.GetSignInId() is null || user.HasBothFactors();
 
     /// <summary>Whether an account has only one second factor left, and password sign-in requires it.</summary>
-    public async Task<bool> IsLastFactorRequired(Account account, UserManager<Account> accounts)
+    internal async Task<bool> IsLastFactorRequired(Account account, UserManager<Account> accounts)
     {
         var passkeys = await accounts.GetPasskeysAsync(account);
         var factorCount = account.TwoFactorEnabled ? passkeys.Count + 1 : passkeys.Count;

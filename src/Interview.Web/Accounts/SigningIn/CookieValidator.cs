@@ -14,14 +14,14 @@ namespace Interview.Web.Accounts.SigningIn;
 /// Checks whether a cookie is still valid. It queries the database once a minute per cookie, so ending a sign-in takes
 /// effect immediately on that server and within a minute on others.
 /// </summary>
-internal sealed class CookieValidator(SignIns signIns, SecondFactorRule rule) : IDisposable
+public sealed class CookieValidator(SignIns signIns, SecondFactorRule rule) : IDisposable
 {
     private static readonly TimeSpan CacheDuration = TimeSpan.FromMinutes(1);
 
     private readonly MemoryCache _cache = new(new MemoryCacheOptions());
 
     /// <summary>Whether the cookie's visitor is still a visitor, or its sign-in is still valid.</summary>
-    public async ValueTask<bool> IsValid(ClaimsPrincipal user)
+    internal async ValueTask<bool> IsValid(ClaimsPrincipal user)
     {
         if (user.GetVisitorId() is not { } id)
         {
@@ -50,7 +50,7 @@ internal sealed class CookieValidator(SignIns signIns, SecondFactorRule rule) : 
     }
 
     /// <summary>Invalidates the cached results for all of a learner's cookies.</summary>
-    public void Invalidate(Guid? learner)
+    internal void Invalidate(Guid? learner)
     {
         if (learner is { } id)
         {
@@ -62,7 +62,7 @@ internal sealed class CookieValidator(SignIns signIns, SecondFactorRule rule) : 
     /// Treats a request with an invalid cookie as anonymous, and signs the browser out if its sign-in was ended
     /// remotely. A visitor's cookie is kept, because the browser may be signing in concurrently.
     /// </summary>
-    public static async Task Validate(CookieValidatePrincipalContext context)
+    internal static async Task Validate(CookieValidatePrincipalContext context)
     {
         var http = context.HttpContext;
         var user = context.Principal!;

@@ -62,7 +62,7 @@ internal static class ApiReference
 /// <param name="Parameters">The path, query, and header parameters.</param>
 /// <param name="Body">The fields to send.</param>
 /// <param name="Answer">The response fields.</param>
-public sealed record ApiOperation(
+internal sealed record ApiOperation(
     string Method,
     string Path,
     string? Summary,

@@ -11,7 +11,8 @@ namespace Interview.Web.Hiring.Inviting;
 /// <param name="Summary">What it's about, in a line.</param>
 /// <param name="Draft">The set's title and definition.</param>
 /// <param name="Questions">Every question that some candidate may get.</param>
-public sealed record AssessmentTemplate(string Slug, string Summary, SetDraft Draft, ImmutableArray<Question> Questions)
+internal sealed record AssessmentTemplate(
+    string Slug, string Summary, SetDraft Draft, ImmutableArray<Question> Questions)
 {
     /// <summary>The length as display text, such as <c>12 questions, 45 min</c>.</summary>
     public string Size =>

@@ -13,19 +13,19 @@ namespace Interview.Web.Hiring.Inviting;
 public sealed class InviteForm
 {
     /// <summary>The step that only shows the people who were recognized.</summary>
-    public const string PreviewStep = "preview";
+    internal const string PreviewStep = "preview";
 
     /// <summary>The step that sends the email to the member.</summary>
-    public const string SampleStep = "sample";
+    internal const string SampleStep = "sample";
 
     private const int HashBytes = 8;
 
-    public static InviteForm Empty => new() { Extra = "0", Send = "on" };
+    internal static InviteForm Empty => new() { Extra = "0", Send = "on" };
 
-    public static string InvalidMinutesMessage { get; } =
+    internal static string InvalidMinutesMessage { get; } =
         $"Enter the extra time in minutes, from 0 to {Candidates.MaxExtraMinutes}.";
 
-    public static string TooLongMessage =>
+    internal static string TooLongMessage =>
         $"You can invite up to {Numbers.FormatCount(Candidates.MaxInvitations)} people at a time.";
 
     /// <summary>Names and addresses.</summary>
@@ -95,7 +95,7 @@ public sealed class InviteForm
     public bool InvitesAgain => Known == "again";
 
     /// <summary>Parses the extra time that was entered. Returns null if it isn't allowed.</summary>
-    public static int? ParseMinutes(string? text)
+    internal static int? ParseMinutes(string? text)
     {
         if (string.IsNullOrEmpty(text))
         {
@@ -111,14 +111,14 @@ public sealed class InviteForm
         return null;
     }
 
-    public static bool IsTooLong(InviteeList list) => list.People.Length > Candidates.MaxInvitations;
+    internal static bool IsTooLong(InviteeList list) => list.People.Length > Candidates.MaxInvitations;
 
     /// <summary>Hashes the input that a choice applies to, so that edits invalidate the choice.</summary>
-    public static string Hash(IEnumerable<string> texts) =>
+    internal static string Hash(IEnumerable<string> texts) =>
         Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', texts))), 0, HashBytes);
 
     /// <summary>Loads the rows of an upload or another sheet. They're never sent without a preview.</summary>
-    public async Task LoadFile(HttpRequest request)
+    internal async Task LoadFile(HttpRequest request)
     {
         if (request.Form.Files.GetFile("file") is { FileName.Length: > 0 } upload)
         {
@@ -138,10 +138,10 @@ public sealed class InviteForm
         }
     }
 
-    public bool SkipsBadRows(InviteeList list) => Skip == list.BadRowsHash;
+    internal bool SkipsBadRows(InviteeList list) => Skip == list.BadRowsHash;
 
     /// <summary>Returns the list's validation error, or null if it's valid.</summary>
-    public string? FindListError(InviteeList list)
+    internal string? FindListError(InviteeList list)
     {
         if (IsTooLong(list))
         {
@@ -159,7 +159,7 @@ public sealed class InviteForm
     }
 
     /// <summary>Returns the error that prevents sending the invitations, or null if there is none.</summary>
-    public string? FindProblem(InviteeList list)
+    internal string? FindProblem(InviteeList list)
     {
         if (ParseMinutes(Extra) is null)
         {
@@ -175,7 +175,7 @@ public sealed class InviteForm
     }
 
     /// <summary>Builds the request to invite these people with the form's settings.</summary>
-    public InvitationRequest ToRequest(IReadOnlyList<NewCandidate> people) => new(people)
+    internal InvitationRequest ToRequest(IReadOnlyList<NewCandidate> people) => new(people)
     {
         WantsEmails = WantsEmails,
         InvitesAgain = InvitesAgain,

@@ -32,7 +32,7 @@ public sealed record InviteeList(ImmutableArray<InviteeRow> Rows)
     /// <summary>Reads the people in a form.</summary>
     /// <param name="form">The text and the choices about it.</param>
     /// <param name="limitMinutes">The time limit, for rows that give extra time in percent.</param>
-    public static InviteeList Parse(InviteForm form, int limitMinutes)
+    internal static InviteeList Parse(InviteForm form, int limitMinutes)
     {
         var text = (form.People ?? "").TrimStart(ByteOrderMark).ReplaceLineEndings("\n");
         try

@@ -18,7 +18,7 @@ public sealed record InviteeRow(int Line, string Text, InviteeRowState State, st
     public ImmutableArray<string> Addresses { get; init; } = [];
 
     /// <summary>The form value that chooses an address in this row only.</summary>
-    public string GetChoiceValue(string address) => $"{address} {InviteForm.Hash(Addresses)}";
+    internal string GetChoiceValue(string address) => $"{address} {InviteForm.Hash(Addresses)}";
 
     internal static InviteeRow ForPerson(int line, string text, NewCandidate person) =>
         person.Name.Length == 0 || EmailedNames.IsPlain(person.Name)

@@ -60,7 +60,7 @@ public sealed class TermsForm
     /// <summary>Creates the default terms for a new assessment.</summary>
     /// <param name="title">The title of the question set.</param>
     /// <param name="minutes">The time that its sections take.</param>
-    public static AssessmentTerms CreateDefault(string title, int minutes, DateTimeOffset now) => new()
+    internal static AssessmentTerms CreateDefault(string title, int minutes, DateTimeOffset now) => new()
     {
         Title = title,
         OpensAt = now,
@@ -76,7 +76,7 @@ public sealed class TermsForm
     };
 
     /// <summary>Creates an existing assessment's form, with the fields that a new one's form leaves empty.</summary>
-    public static TermsForm FromTerms(AssessmentTerms terms) => new()
+    internal static TermsForm FromTerms(AssessmentTerms terms) => new()
     {
         Title = terms.Title,
         Minutes = $"{terms.Minutes}",
@@ -85,11 +85,11 @@ public sealed class TermsForm
     };
 
     /// <summary>The validation error for the input, or null.</summary>
-    public static string? FindError(AssessmentTerms terms) =>
+    internal static string? FindError(AssessmentTerms terms) =>
         FindTitleError(terms.Title) ?? FindScheduleError(terms) ?? FindContactError(terms) ?? FindTextError(terms);
 
     /// <summary>Applies the input to a new assessment, where empty fields take their defaults.</summary>
-    public AssessmentTerms ToNewTerms(AssessmentTerms defaults)
+    internal AssessmentTerms ToNewTerms(AssessmentTerms defaults)
     {
         var terms = ToTerms(defaults);
         return terms with
@@ -101,7 +101,7 @@ public sealed class TermsForm
     }
 
     /// <summary>Applies the input. Fields that can't be parsed keep their previous values.</summary>
-    public AssessmentTerms ToTerms(AssessmentTerms before) => before with
+    internal AssessmentTerms ToTerms(AssessmentTerms before) => before with
     {
         Title = Title?.Trim() ?? "",
         OpensAt = LocalTimeInput.Parse(Opens) ?? before.OpensAt,

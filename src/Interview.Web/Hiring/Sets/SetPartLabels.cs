@@ -18,7 +18,7 @@ public sealed class SetPartLabels(QuestionBank bank, IEnumerable<TeamItem> items
         items.ToFrozenDictionary(item => item.Question.Id, item => item.Question, StringComparer.Ordinal);
 
     /// <summary>What a part asks, such as <c>3 of replication, mid-level to staff</c>.</summary>
-    public string Describe(SetPart part) => part switch
+    internal string Describe(SetPart part) => part switch
     {
         FixedPart { Question: var id } => FindQuestion(id)?.Title ?? DescribeMissing(id),
         DrawnPart { ReservedPool: { } pool } draw => $"{draw.Count} from the reserved pool “{pool.Replace('-', ' ')}”",
@@ -30,10 +30,10 @@ public sealed class SetPartLabels(QuestionBank bank, IEnumerable<TeamItem> items
     };
 
     /// <summary>A question from the bank or the team, or null.</summary>
-    public Question? FindQuestion(string id) => _own.GetValueOrDefault(id) ?? bank.FindForTeam(team, id);
+    internal Question? FindQuestion(string id) => _own.GetValueOrDefault(id) ?? bank.FindForTeam(team, id);
 
     /// <summary>The title of a topic or a module.</summary>
-    public string GetTopicTitle(string slug) =>
+    internal string GetTopicTitle(string slug) =>
         bank.FindTopic(slug)?.Title
         ?? bank.Topics.FirstOrDefault(topic => topic.Module.Slug == slug)?.Module.Title
         ?? (slug.Length == 0 ? "any topic" : slug);

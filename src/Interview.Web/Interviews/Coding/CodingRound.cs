@@ -13,10 +13,10 @@ namespace Interview.Web.Interviews.Coding;
 public sealed record CodingRound(MockSession Session, CodeQuestion Exercise)
 {
     /// <summary>What a learner's pages call a coding round.</summary>
-    public const string Label = "Timed exercise";
+    internal const string Label = "Timed exercise";
 
     /// <summary>The index of the follow-up stage, which comes after coding.</summary>
-    public const int FollowUpStage = 1;
+    internal const int FollowUpStage = 1;
 
     private const int CodingStage = 0;
 
@@ -41,7 +41,7 @@ public sealed record CodingRound(MockSession Session, CodeQuestion Exercise)
     public string Title => Session.KnowsTask ? Exercise.Title : Label;
 
     /// <summary>Returns a session's coding round, or null if it's another kind of interview.</summary>
-    public static CodingRound? Of(MockSession? session, QuestionBank bank)
+    internal static CodingRound? Of(MockSession? session, QuestionBank bank)
     {
         if (session is null)
         {
@@ -53,14 +53,14 @@ public sealed record CodingRound(MockSession Session, CodeQuestion Exercise)
     }
 
     /// <summary>The time on the round's clock when an event occurred.</summary>
-    public TimeSpan GetElapsedTime(MockEvent mockEvent)
+    internal TimeSpan GetElapsedTime(MockEvent mockEvent)
     {
         var earlier = Session with { Events = [.. Session.Events.TakeWhile(before => before != mockEvent)] };
         return MockTimes.Compute(earlier, mockEvent.At).Total;
     }
 
     /// <summary>Formats the time, such as <c>12:05</c>, and says if it was over the limit.</summary>
-    public string FormatElapsedTime(MockEvent mockEvent)
+    internal string FormatElapsedTime(MockEvent mockEvent)
     {
         var time = GetElapsedTime(mockEvent);
         var text = $"{(int)time.TotalMinutes}:{time.Seconds:00}";

@@ -2,4 +2,4 @@ namespace Interview.Web.Interviews.Verdicts;
 
 /// <summary>To whom a report is shown.</summary>
 /// <param name="IsOwn">Whether the reader is the candidate.</param>
-public sealed record MockReportContext(bool IsOwn);
+internal sealed record MockReportContext(bool IsOwn);

@@ -108,7 +108,7 @@ public sealed record QuestionCardState(SessionItem Item, bool IsExam = false, bo
     internal bool IsRace => Question.Run?.Original.Cases[0] is ProgramSetup;
 
     /// <summary>Creates the item for a question outside a session.</summary>
-    public static SessionItem CreateItem(Question question) =>
+    internal static SessionItem CreateItem(Question question) =>
         new(
             Index: 0,
             Section: "",
@@ -120,10 +120,10 @@ public sealed record QuestionCardState(SessionItem Item, bool IsExam = false, bo
             IsSettled: false);
 
     /// <summary>Creates the state of a finished session's item, whether it was practice or an exam.</summary>
-    public static QuestionCardState ForReview(SessionItem item) =>
+    internal static QuestionCardState ForReview(SessionItem item) =>
         new(item with { IsSettled = true }) { IsReview = true };
 
-    public string DeselectRuledOut(string draft)
+    internal string DeselectRuledOut(string draft)
     {
         if (RuledOut is { } index && OptionPositions.IsPicked(draft, index))
         {
@@ -134,6 +134,6 @@ public sealed record QuestionCardState(SessionItem Item, bool IsExam = false, bo
     }
 
     /// <summary>Whether a draft is an option that has already failed. Choosing it again only shows its run.</summary>
-    public bool IsTriedOption(string draft) => OptionPositions.ListOptions(Item)
+    internal bool IsTriedOption(string draft) => OptionPositions.ListOptions(Item)
         .Any(option => option.Value == draft && Tries.Contains(option.Response, StringComparer.Ordinal));
 }

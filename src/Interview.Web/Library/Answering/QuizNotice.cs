@@ -11,19 +11,19 @@ namespace Interview.Web.Library.Answering;
 /// <param name="IsWarning">Whether the learner has to do something.</param>
 public sealed record QuizNotice(string Text, bool IsWarning)
 {
-    public static QuizNotice NotYetSaved { get; } = CreateWarning("Not saved yet. We'll keep trying.");
+    internal static QuizNotice NotYetSaved { get; } = CreateWarning("Not saved yet. We'll keep trying.");
 
-    public static QuizNotice ConfirmPoints { get; } =
+    internal static QuizNotice ConfirmPoints { get; } =
         new("Check a point only if your own words make it.", IsWarning: false);
 
-    public static QuizNotice Saved { get; } = new("Saved.", IsWarning: false);
+    internal static QuizNotice Saved { get; } = new("Saved.", IsWarning: false);
 
-    public static QuizNotice Cleared { get; } = new("Answer cleared.", IsWarning: false);
+    internal static QuizNotice Cleared { get; } = new("Answer cleared.", IsWarning: false);
 
-    public static QuizNotice CreateWarning(string text) => new(text, IsWarning: true);
+    internal static QuizNotice CreateWarning(string text) => new(text, IsWarning: true);
 
     /// <summary>Says why an exam item's saved text can't be graded in full, or returns null.</summary>
-    public static QuizNotice? FindUnreadableText(SessionItem item)
+    internal static QuizNotice? FindUnreadableText(SessionItem item)
     {
         var text = item.Draft?.Text ?? "";
         if (item.Question is OpenQuestion || text.Split(ClozeQuestion.Separator).All(string.IsNullOrWhiteSpace))
@@ -36,7 +36,7 @@ public sealed record QuizNotice(string Text, bool IsWarning)
     }
 
     /// <summary>Says why a draft can't be graded yet, or returns null if it can.</summary>
-    public static QuizNotice? FindMissingAnswer(QuestionCardState card, string draft)
+    internal static QuizNotice? FindMissingAnswer(QuestionCardState card, string draft)
     {
         if (card.IsTriedOption(draft))
         {

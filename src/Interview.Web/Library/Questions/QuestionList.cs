@@ -25,7 +25,7 @@ public sealed record QuestionList(
     string Heading)
 {
     /// <summary>The most questions that a practice session takes from a list.</summary>
-    public const int PracticeLength = 10;
+    internal const int PracticeLength = 10;
 
     internal SearchQuery Query { get; private init; } = new();
 

@@ -7,7 +7,7 @@ namespace Interview.Web.Library.Questions;
 
 /// <summary>A quiz question with statistics about its answers.</summary>
 /// <param name="Statistics">The statistics for everyone who finished the quiz.</param>
-public sealed record QuizItemAnalysis(Question Question, ItemStatistics Statistics)
+internal sealed record QuizItemAnalysis(Question Question, ItemStatistics Statistics)
 {
     /// <summary>At or above this average, in percent, the question is uninformative.</summary>
     private const double TooEasyPercent = 95;

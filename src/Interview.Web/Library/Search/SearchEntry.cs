@@ -22,16 +22,16 @@ public sealed record SearchEntry(
     Func<IEnumerable<string>> Texts)
 {
     /// <summary>The prefix of a guide's entry ID, followed by its topic's slug.</summary>
-    public const string GuidePrefix = "guide/";
+    internal const string GuidePrefix = "guide/";
 
     /// <summary>The prefix of a worked design's entry ID, followed by its slug.</summary>
-    public const string DesignPrefix = "design/";
+    internal const string DesignPrefix = "design/";
 
     /// <summary>The prefix of a question's entry ID, followed by the question's ID.</summary>
-    public const string QuestionPrefix = "question/";
+    internal const string QuestionPrefix = "question/";
 
     /// <summary>The prefix of a scenario's entry ID, followed by its slug.</summary>
-    public const string ScenarioPrefix = "scenario/";
+    internal const string ScenarioPrefix = "scenario/";
 
     /// <summary>The item's alternative names.</summary>
     public ImmutableArray<string> Names { get; init; } = [];

@@ -13,7 +13,7 @@ namespace Interview.Web.Library.Search;
 /// <summary>A search's text and filters, as encoded in the URL.</summary>
 public sealed record SearchQuery
 {
-    public const int MaxTextLength = FilterForm.MaxQueryLength;
+    internal const int MaxTextLength = FilterForm.MaxQueryLength;
 
     /// <summary>The path of the page that runs the search.</summary>
     public string Path { get; init; } = "/search";
@@ -43,7 +43,7 @@ public sealed record SearchQuery
     public bool IsAboutQuestions => Kind is not null || Level is not null || Status is not null;
 
     /// <summary>Returns the same terms, topic, and bookmark filter across all categories.</summary>
-    public SearchQuery WithAllCategories() => this with { Category = null, Kind = null, Level = null, Status = null };
+    internal SearchQuery WithAllCategories() => this with { Category = null, Kind = null, Level = null, Status = null };
 
     /// <summary>
     /// The topics of the module that <c>Topic</c> names. Their slugs don't have to start with the module's.
@@ -54,7 +54,7 @@ public sealed record SearchQuery
     /// <param name="bank">The bank, which knows the topics and kinds.</param>
     /// <param name="only">The category that the page is limited to, or null if the user can choose.</param>
     /// <param name="address">The query string, including the question mark. May be empty.</param>
-    public static SearchQuery Parse(QuestionBank bank, SearchCategory? only, string address)
+    internal static SearchQuery Parse(QuestionBank bank, SearchCategory? only, string address)
     {
         var values = QueryHelpers.ParseQuery(address);
         var notices = ImmutableArray.CreateBuilder<string>();
@@ -113,13 +113,13 @@ public sealed record SearchQuery
         bank.Topics.SelectMany(topic => new[] { topic.Slug, topic.Module.Slug });
 
     /// <summary>Gets a category's name in the URL and the form.</summary>
-    public static string ToQueryValue(SearchCategory category) => category.ToString().ToLowerInvariant();
+    internal static string ToQueryValue(SearchCategory category) => category.ToString().ToLowerInvariant();
 
     /// <summary>Gets a status's name in the URL and the form.</summary>
-    public static string ToQueryValue(QuestionStatus status) => status.ToString().ToLowerInvariant();
+    internal static string ToQueryValue(QuestionStatus status) => status.ToString().ToLowerInvariant();
 
     /// <summary>Whether an entry passes every filter except the search terms and the reader's progress.</summary>
-    public bool Matches(SearchEntry entry) =>
+    internal bool Matches(SearchEntry entry) =>
         (Category is null || entry.Category == Category)
         && (Topic is null || entry.Topics.Any(MatchesTopic))
         && (Kind is null || entry.Question?.Kind == Kind)
@@ -130,7 +130,7 @@ public sealed record SearchQuery
         || ModuleTopics.Contains(topic, StringComparer.Ordinal);
 
     /// <summary>Whether an entry passes the filters on what the reader has done.</summary>
-    public bool MatchesProgress(
+    internal bool MatchesProgress(
         IReadOnlyDictionary<string, SkillRecord> skills,
         IReadOnlyDictionary<string, SavedItem> savedItems,
         IReadOnlySet<string> due,
@@ -165,7 +165,7 @@ public sealed record SearchQuery
     }
 
     /// <summary>Gets the URL of another page of the same list.</summary>
-    public string GetPageUrl(int page)
+    internal string GetPageUrl(int page)
     {
         var values = new Dictionary<string, string?>(StringComparer.Ordinal)
         {

@@ -17,7 +17,7 @@ public sealed record Chapter(Module Module, ImmutableArray<ChapterSection> Secti
     /// <summary>The summary of the chapter's first guide.</summary>
     public string? Summary => Written.FirstOrDefault()?.Guide!.Summary;
 
-    public static string GetUrl(Module module) => $"/guides/{module.Slug}";
+    internal static string GetUrl(Module module) => $"/guides/{module.Slug}";
 }
 
 /// <summary>A chapter's guide and questions for one topic.</summary>
@@ -49,8 +49,8 @@ public sealed record ChapterSection(Topic Topic, Guide? Guide, ImmutableArray<Qu
     /// <summary>The estimated reading time, including a minute for the diagrams.</summary>
     public int Minutes => GetMinutes(Guide);
 
-    public static int GetMinutes(Guide? guide) => ((guide?.Words ?? 0) / WordsPerMinute) + 1;
+    internal static int GetMinutes(Guide? guide) => ((guide?.Words ?? 0) / WordsPerMinute) + 1;
 
     /// <summary>Gets the URL of a topic's guide.</summary>
-    public static string GetUrl(Topic topic) => $"/guides/{topic.Slug}";
+    internal static string GetUrl(Topic topic) => $"/guides/{topic.Slug}";
 }

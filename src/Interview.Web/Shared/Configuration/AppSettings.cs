@@ -4,7 +4,7 @@ using Interview.Data;
 namespace Interview.Web.Shared.Configuration;
 
 /// <summary>Reads the operator's settings, which are validated once at startup.</summary>
-internal static class AppSettings
+public static class AppSettings
 {
     /// <summary>
     /// The key that a host program sets to choose the base folder for relative paths. The default is the app's folder.
@@ -12,7 +12,7 @@ internal static class AppSettings
     public const string FolderKey = "Interview:Folder";
 
     /// <summary>The full path of a file or folder that a setting names.</summary>
-    public static string ResolvePath(this IConfiguration configuration, string path) =>
+    internal static string ResolvePath(this IConfiguration configuration, string path) =>
         Path.GetFullPath(path, configuration.GetBaseFolder());
 
     /// <summary>The content folder: <c>Content:Path</c>.</summary>
@@ -28,7 +28,7 @@ internal static class AppSettings
     }
 
     /// <summary>Whether a setting that's off by default is enabled.</summary>
-    public static bool IsEnabled(this IConfiguration configuration, string key)
+    internal static bool IsEnabled(this IConfiguration configuration, string key)
     {
         var text = configuration[key];
         if (string.IsNullOrEmpty(text))
@@ -45,18 +45,18 @@ internal static class AppSettings
     }
 
     /// <summary>Whether browsers use HTTPS for all subdomains, too: <c>Site:HstsIncludeSubDomains</c>.</summary>
-    public static bool HstsIncludesSubDomains(this IConfiguration configuration) =>
+    internal static bool HstsIncludesSubDomains(this IConfiguration configuration) =>
         configuration.IsEnabled("Site:HstsIncludeSubDomains");
 
     /// <summary>Whether content is parsed and indexed on first use, instead of right after startup.</summary>
-    public static bool LoadsContentOnDemand(this IConfiguration configuration) =>
+    internal static bool LoadsContentOnDemand(this IConfiguration configuration) =>
         configuration.IsEnabled("Content:LoadOnDemand");
 
     /// <summary>
     /// How long visitors without an account are kept after they last added data, or null to keep them indefinitely:
     /// <c>Retention:VisitorDays</c>.
     /// </summary>
-    public static TimeSpan? GetVisitorRetention(this IConfiguration configuration)
+    internal static TimeSpan? GetVisitorRetention(this IConfiguration configuration)
     {
         var text = configuration["Retention:VisitorDays"];
         if (string.IsNullOrEmpty(text))

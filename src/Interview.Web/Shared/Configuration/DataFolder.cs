@@ -3,7 +3,7 @@ using System.Data.Common;
 namespace Interview.Web.Shared.Configuration;
 
 /// <summary>The app's per-user data folder, which survives updates and rebuilds.</summary>
-internal static class DataFolder
+public static class DataFolder
 {
     public static string Location { get; } = Path.Combine(
         Environment.GetFolderPath(

@@ -1,10 +1,10 @@
 namespace Interview.Web.Shared.Configuration;
 
 /// <summary>The exception thrown for an invalid setting. Its message is one line for the operator.</summary>
-internal sealed class SettingException(string message) : Exception(message)
+public sealed class SettingException(string message) : Exception(message)
 {
     /// <summary>Runs a parser from another project, and reports its format errors as invalid settings.</summary>
-    public static T Wrap<T>(Func<T> parse)
+    internal static T Wrap<T>(Func<T> parse)
     {
         try
         {

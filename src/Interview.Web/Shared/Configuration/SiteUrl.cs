@@ -5,13 +5,13 @@ namespace Interview.Web.Shared.Configuration;
 /// another host would allow an account takeover.
 /// </summary>
 /// <param name="Address">The configured URL, or null to use the request's.</param>
-internal sealed record SiteUrl(Uri? Address)
+public sealed record SiteUrl(Uri? Address)
 {
     /// <summary>Reads <c>Site:Address</c>.</summary>
     /// <exception cref="SettingException">
     /// The URL is invalid, or missing although a mail server is configured.
     /// </exception>
-    public static SiteUrl Read(IConfiguration configuration)
+    internal static SiteUrl Read(IConfiguration configuration)
     {
         var text = configuration["Site:Address"];
         if (string.IsNullOrEmpty(text))
@@ -41,12 +41,12 @@ internal sealed record SiteUrl(Uri? Address)
     }
 
     /// <summary>Whether the setting names this host and port, given as in a Host header.</summary>
-    public bool HasHost(string host) => Address is not null
+    internal bool HasHost(string host) => Address is not null
         && Uri.TryCreate($"{Address.Scheme}://{host}", UriKind.Absolute, out var other)
         && other.IdnHost == Address.IdnHost
         && other.Port == Address.Port;
 
     /// <summary>The absolute URL of a page.</summary>
-    public string ToAbsolute(string page, HttpRequest request) =>
+    internal string ToAbsolute(string page, HttpRequest request) =>
         new Uri(Address ?? new Uri($"{request.Scheme}://{request.Host}"), page).AbsoluteUri;
 }

@@ -3,7 +3,7 @@ namespace Interview.Web.Shared.Mud;
 /// <summary>Marks a page that loads MudBlazor's stylesheet and script. Read-only pages omit them.</summary>
 /// <remarks>If the page is interactive, that part also needs one <c>MudProviders</c>.</remarks>
 [AttributeUsage(AttributeTargets.Class)]
-public sealed class UsesMudBlazorAttribute : Attribute
+internal sealed class UsesMudBlazorAttribute : Attribute
 {
     /// <summary>Whether the requested page has this attribute.</summary>
     public static bool IsAppliedTo(HttpContext context) =>

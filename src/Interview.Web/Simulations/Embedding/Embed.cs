@@ -51,7 +51,7 @@ public sealed class Embed
     private string Path => Scenario is null ? "/sandbox" : $"/scenarios/{Scenario.Id}";
 
     /// <summary>Parses the path and query of a page or its frame. Returns null if there's nothing to embed.</summary>
-    public static Embed? Parse(string address, QuestionBank bank)
+    internal static Embed? Parse(string address, QuestionBank bank)
     {
         var parts = address.Split('#')[0].Split('?', 2);
         var query = QueryHelpers.ParseQuery(parts.ElementAtOrDefault(1));
@@ -74,7 +74,7 @@ public sealed class Embed
     /// <param name="source">The full form of <see cref="Address"/>.</param>
     /// <param name="width">In pixels; null to fill the column.</param>
     /// <param name="height">In pixels; null for the usual one.</param>
-    public string BuildHtml(string source, int? width = null, int? height = null) => string.Create(
+    internal string BuildHtml(string source, int? width = null, int? height = null) => string.Create(
         CultureInfo.InvariantCulture,
         $"""
         <iframe src="{WebUtility.HtmlEncode(source)}"

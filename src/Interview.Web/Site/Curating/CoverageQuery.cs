@@ -8,7 +8,7 @@ namespace Interview.Web.Site.Curating;
 public sealed record CoverageQuery
 {
     /// <summary>The levels that a question can have.</summary>
-    public static readonly ImmutableArray<int> Levels = [1, 2, 3, 4, 5];
+    internal static readonly ImmutableArray<int> Levels = [1, 2, 3, 4, 5];
 
     /// <summary>The only kind of question to count; null for all.</summary>
     public string? Kind { get; init; }
@@ -27,7 +27,7 @@ public sealed record CoverageQuery
 
     /// <summary>Parses the query string, ignoring invalid values.</summary>
     /// <param name="getValue">Returns a query parameter's value, or null if it's missing.</param>
-    public static CoverageQuery Parse(Func<string, string?> getValue) => new()
+    internal static CoverageQuery Parse(Func<string, string?> getValue) => new()
     {
         Kind = getValue("kind"),
         Level = Levels.Cast<int?>().FirstOrDefault(level => $"{level}" == getValue("level")),
@@ -37,11 +37,11 @@ public sealed record CoverageQuery
     };
 
     /// <summary>Creates the filter option for a view.</summary>
-    public static FilterOption CreateOption(CoverageView view, string text, int count) =>
+    internal static FilterOption CreateOption(CoverageView view, string text, int count) =>
         new(ToQueryValue(view), text, count);
 
     /// <summary>Whether a question has the selected kind and level.</summary>
-    public bool Matches(Question question) =>
+    internal bool Matches(Question question) =>
         (Kind is null || question.Kind == Kind) && (Level is null || question.Level == Level);
 
     private static string ToQueryValue(CoverageView view) => view.ToString().ToLowerInvariant();

@@ -6,7 +6,7 @@ using Interview.Web.Site.Operating.Users;
 namespace Interview.Web.Site.Hosting;
 
 /// <summary>Runs the app until it's stopped, or prints one line explaining why it can't start.</summary>
-internal static class AppLauncher
+public static class AppLauncher
 {
     /// <summary>Runs the app, or the command that the arguments begin with.</summary>
     /// <param name="arguments">Settings, or a command and settings.</param>

@@ -4,7 +4,7 @@ using Interview.Web.Shared.Configuration;
 namespace Interview.Web.Site.Hosting;
 
 /// <summary>Converts startup exceptions to messages for the operator.</summary>
-internal static class StartupFailure
+public static class StartupFailure
 {
     /// <summary>Returns a one-line explanation and remedy, or null if the failure is a bug.</summary>
     public static string? Explain(Exception failure) => failure switch

@@ -16,7 +16,7 @@ public sealed partial class QuizRun
     public Func<Session, Task<bool>> AskNext { get; init; } = _ => Task.FromResult(false);
 
     /// <summary>Gives a hint.</summary>
-    public Task TakeHint(int index) => Enqueue(index, async () =>
+    internal Task TakeHint(int index) => Enqueue(index, async () =>
     {
         if (!Card.HasHint)
         {
@@ -38,7 +38,7 @@ public sealed partial class QuizRun
     });
 
     /// <summary>Reveals the answer, after which the question accepts no more tries.</summary>
-    public Task ShowAnswer(int index) => Enqueue(index, async () =>
+    internal Task ShowAnswer(int index) => Enqueue(index, async () =>
     {
         var revealed = await _retries.Run(() => practice.Reveal(user, Session.Id, Item));
         if (revealed is not null)
@@ -53,13 +53,13 @@ public sealed partial class QuizRun
     });
 
     /// <summary>Checks or unchecks a point that the learner finds in their own text.</summary>
-    public Task ToggleRubricPoint(int index, int position) => Enqueue(index, () =>
+    internal Task ToggleRubricPoint(int index, int position) => Enqueue(index, () =>
     {
         CheckedPoints = OptionPositions.Toggle(CheckedPoints, position);
         return Task.CompletedTask;
     });
 
-    public void DismissNotice() => Notice = null;
+    internal void DismissNotice() => Notice = null;
 
     private async Task CheckAnswer(string? selection)
     {

@@ -21,7 +21,7 @@ public sealed partial class QuizRun
     /// <summary>
     /// Loads what the page has saved. Leaves the field alone, because the learner may have typed more.
     /// </summary>
-    public Task SyncTypedAnswer() => Enqueue(async () =>
+    internal Task SyncTypedAnswer() => Enqueue(async () =>
     {
         if (IsExam)
         {
@@ -30,7 +30,7 @@ public sealed partial class QuizRun
     });
 
     /// <summary>Loads the text that the page saved for an item, or null if nothing has been typed.</summary>
-    public async Task<string?> LoadSavedText(int index)
+    internal async Task<string?> LoadSavedText(int index)
     {
         await Enqueue(LoadSession);
         return Session.Items[index].Draft?.Text;
@@ -40,7 +40,7 @@ public sealed partial class QuizRun
     /// If the session is running again, submits text that arrived late as an answer, because its field shows it as
     /// saved.
     /// </summary>
-    public Task CountLateText() => Enqueue(async () =>
+    internal Task CountLateText() => Enqueue(async () =>
     {
         foreach (var item in Session.Items.Where(item => item.Uncounted?.Late is not null))
         {

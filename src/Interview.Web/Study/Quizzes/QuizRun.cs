@@ -75,7 +75,7 @@ public sealed partial class QuizRun(
     private QuizNotice? MissingAnswerNotice => QuizNotice.FindMissingAnswer(Card, Draft);
 
     /// <summary>Sets an item's selected or typed answer. An exam saves it immediately.</summary>
-    public Task SetDraft(int index, string draft) => EnqueueAnswer(index, async () =>
+    internal Task SetDraft(int index, string draft) => EnqueueAnswer(index, async () =>
     {
         // In an exam, typed text arrives through autosave instead.
         if (!IsTypingExam)
@@ -87,17 +87,17 @@ public sealed partial class QuizRun(
     });
 
     /// <summary>Leaves an exam's item unanswered again.</summary>
-    public Task ClearAnswer(int index) => EnqueueAnswer(index, DeleteAnswer);
+    internal Task ClearAnswer(int index) => EnqueueAnswer(index, DeleteAnswer);
 
     /// <summary>Checks or unchecks one of several checkboxes.</summary>
-    public Task ToggleOption(int index, int position) => EnqueueAnswer(index, async () =>
+    internal Task ToggleOption(int index, int position) => EnqueueAnswer(index, async () =>
     {
         Draft = OptionPositions.Toggle(Draft, position);
         await SaveExamAnswer();
     });
 
     /// <summary>Sets the value of one of several inputs.</summary>
-    public Task SetAnswerPart(int index, AnswerPart part) => EnqueueAnswer(index, async () =>
+    internal Task SetAnswerPart(int index, AnswerPart part) => EnqueueAnswer(index, async () =>
     {
         if (!IsTypingExam)
         {
@@ -108,7 +108,7 @@ public sealed partial class QuizRun(
     });
 
     /// <summary>Sets the learner's confidence. An exam saves it with the answer.</summary>
-    public Task SetConfidence(int index, Certainty confidence) => EnqueueAnswer(index, async () =>
+    internal Task SetConfidence(int index, Certainty confidence) => EnqueueAnswer(index, async () =>
     {
         Confidence = confidence;
         if (IsTypingExam)
@@ -126,7 +126,7 @@ public sealed partial class QuizRun(
     /// finishes and an exam opens its overview.
     /// </summary>
     /// <param name="selection">The options that are selected in the browser.</param>
-    public Task Proceed(int index, bool revealed, string? selection = null) => Enqueue(index, async () =>
+    internal Task Proceed(int index, bool revealed, string? selection = null) => Enqueue(index, async () =>
     {
         // The button has changed its meaning since this click, as after the first half of a double click.
         if (revealed != IsRevealed)
@@ -161,10 +161,10 @@ public sealed partial class QuizRun(
     });
 
     /// <summary>Shows another item, and remembers it for the next visit.</summary>
-    public Task GoTo(int index) => Enqueue(() => SavePositionAndShow(index));
+    internal Task GoTo(int index) => Enqueue(() => SavePositionAndShow(index));
 
     /// <summary>Marks the item to come back to, or unmarks it.</summary>
-    public Task ToggleFlag(int index) => Enqueue(index, async () =>
+    internal Task ToggleFlag(int index) => Enqueue(index, async () =>
     {
         var flagged = !Item.IsFlagged;
         var outcome = await _retries.Run(() => sessions.Flag(user, Session.Id, Index, flagged));
@@ -179,13 +179,13 @@ public sealed partial class QuizRun(
     });
 
     /// <summary>Ends the session.</summary>
-    public Task Finish() => Enqueue(EndSession);
+    internal Task Finish() => Enqueue(EndSession);
 
     /// <summary>Reloads the session, which may have expired or advanced in another tab.</summary>
-    public Task Reload() => Enqueue(ReloadAndShow);
+    internal Task Reload() => Enqueue(ReloadAndShow);
 
     /// <summary>Ends the session at its deadline, unless that has moved.</summary>
-    public Task FinishIfExpired() => Enqueue(async () =>
+    internal Task FinishIfExpired() => Enqueue(async () =>
     {
         await LoadSession();
         if (IsFinished)
@@ -195,7 +195,7 @@ public sealed partial class QuizRun(
     });
 
     /// <summary>Applies a deadline that was moved after the session was loaded.</summary>
-    public void ExtendDeadline(DateTimeOffset? deadline)
+    internal void ExtendDeadline(DateTimeOffset? deadline)
     {
         if (deadline > Session.Deadline)
         {

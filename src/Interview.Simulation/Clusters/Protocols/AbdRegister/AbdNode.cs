@@ -16,7 +16,7 @@ namespace Interview.Simulation.Clusters.Protocols.AbdRegister;
 /// multiple writers as in N. Lynch, A. Shvartsman, FTCS 1997. The server that receives a request coordinates both
 /// phases. The version and value are durable, but the phase isn't.
 /// </remarks>
-public sealed class AbdNode(int servers) : RegisterNode<AbdServer, AbdMessage>(servers)
+internal sealed class AbdNode(int servers) : RegisterNode<AbdServer, AbdMessage>(servers)
 {
     /// <inheritdoc/>
     protected override AbdServer StartServer(int self) =>

@@ -6,7 +6,7 @@ namespace Interview.Simulation.Clusters.Protocols.AbdRegister;
 /// <param name="Sequencer">The version of the stored value.</param>
 /// <param name="Value">The stored value.</param>
 /// <param name="Phase">The phase of the request in progress, or null if idle.</param>
-public sealed record AbdServer(Sequencer Sequencer, char Value, AbdPhase? Phase)
+internal sealed record AbdServer(Sequencer Sequencer, char Value, AbdPhase? Phase)
 {
     /// <summary>Returns the state with the given version and value if they are newer; otherwise unchanged.</summary>
     public AbdServer Adopt(Sequencer sequencer, char value) =>
@@ -17,7 +17,7 @@ public sealed record AbdServer(Sequencer Sequencer, char Value, AbdPhase? Phase)
 /// <param name="Clock">The version counter.</param>
 /// <param name="Server">The server's process index.</param>
 [StructLayout(LayoutKind.Auto)]
-public readonly record struct Sequencer(int Clock, int Server)
+internal readonly record struct Sequencer(int Clock, int Server)
 {
     /// <summary>Whether this version is newer than another.</summary>
     public bool IsAfter(Sequencer other) => Clock > other.Clock || (Clock == other.Clock && Server > other.Server);
@@ -26,14 +26,14 @@ public readonly record struct Sequencer(int Clock, int Server)
 /// <summary>The phase of a client request that an ABD server is coordinating.</summary>
 /// <param name="Request">The client's request ID.</param>
 /// <param name="Client">The client's process index.</param>
-public abstract record AbdPhase(int Request, int Client);
+internal abstract record AbdPhase(int Request, int Client);
 
 /// <summary>ABD phase 1: querying a majority for the latest version.</summary>
 /// <param name="Request">The client's request ID.</param>
 /// <param name="Client">The client's process index.</param>
 /// <param name="Write">The value to write, or null for a read.</param>
 /// <param name="Responses">What each server answered, or null.</param>
-public sealed record AbdQuery(int Request, int Client, char? Write, Sequence<AbdResponse?> Responses)
+internal sealed record AbdQuery(int Request, int Client, char? Write, Sequence<AbdResponse?> Responses)
     : AbdPhase(Request, Client);
 
 /// <summary>ABD phase 2: storing the version on a majority, even for a read.</summary>
@@ -41,23 +41,23 @@ public sealed record AbdQuery(int Request, int Client, char? Write, Sequence<Abd
 /// <param name="Client">The client's process index.</param>
 /// <param name="Read">The value to return, or null for a write.</param>
 /// <param name="Acknowledged">A bitmask of the servers that have acknowledged the version.</param>
-public sealed record AbdRecord(int Request, int Client, char? Read, ulong Acknowledged) : AbdPhase(Request, Client);
+internal sealed record AbdRecord(int Request, int Client, char? Read, ulong Acknowledged) : AbdPhase(Request, Client);
 
 /// <summary>A server's stored value and its version.</summary>
 /// <param name="Sequencer">The version.</param>
 /// <param name="Value">The value.</param>
 [StructLayout(LayoutKind.Auto)]
-public readonly record struct AbdResponse(Sequencer Sequencer, char Value);
+internal readonly record struct AbdResponse(Sequencer Sequencer, char Value);
 
 /// <summary>A message between ABD servers.</summary>
 /// <param name="Kind">The message kind.</param>
 /// <param name="Request">The client's request ID.</param>
 /// <param name="Version">The versioned value, or the default for message kinds that carry none.</param>
 [StructLayout(LayoutKind.Auto)]
-public readonly record struct AbdMessage(AbdMessageKind Kind, int Request, AbdResponse Version);
+internal readonly record struct AbdMessage(AbdMessageKind Kind, int Request, AbdResponse Version);
 
 /// <summary>The kinds of messages between ABD servers.</summary>
-public enum AbdMessageKind
+internal enum AbdMessageKind
 {
     /// <summary>Requests a server's current version.</summary>
     Query,

@@ -13,7 +13,7 @@ namespace Interview.Simulation.Clusters.Protocols.LeaderLease;
 /// its grant, so the holder's lease expires first if drift is within bounds. An untimed search has no such ordering and
 /// finds two holders, which shows that safety depends on clocks. Not modeled: early renewal and release.
 /// </remarks>
-public sealed class LeaseNode(LeaseOptions options)
+internal sealed class LeaseNode(LeaseOptions options)
     : INode<LeaseProcess, LeaseMessage>, INarratedNode<LeaseProcess, LeaseMessage>
 {
     private const int RetryTimer = 0;

@@ -5,7 +5,7 @@ namespace Interview.Simulation.Clusters.Protocols.LeaderLease;
 /// The number of grantors, indexed first; from 1 to 31. A lease needs a majority of them.
 /// </param>
 /// <param name="Holders">The number of processes that compete for the lease, indexed next; from 1 to 31.</param>
-public sealed record LeaseOptions(int Grantors, int Holders)
+internal sealed record LeaseOptions(int Grantors, int Holders)
 {
     private const long Million = 1_000_000;
 

@@ -3,12 +3,12 @@ using System.Runtime.InteropServices;
 namespace Interview.Simulation.Clusters.Protocols.LeaderLease;
 
 /// <summary>The volatile state of a lease grantor or holder.</summary>
-public abstract record LeaseProcess;
+internal abstract record LeaseProcess;
 
 /// <summary>The state of a grantor.</summary>
 /// <param name="Promised">The process to which it has promised the lease, <see cref="Nobody"/> or
 /// <see cref="Unknown"/>.</param>
-public sealed record LeaseGrantor(int Promised) : LeaseProcess
+internal sealed record LeaseGrantor(int Promised) : LeaseProcess
 {
     /// <summary>Indicates that the lease isn't granted to any process.</summary>
     public const int Nobody = -1;
@@ -21,10 +21,10 @@ public sealed record LeaseGrantor(int Promised) : LeaseProcess
 /// <param name="Round">The number of times that the process has requested the lease.</param>
 /// <param name="Grants">A bitmask of the grantors that granted the lease in this round.</param>
 /// <param name="IsHolding">Whether the process believes it holds the lease and can serve reads locally.</param>
-public sealed record LeaseHolder(int Round, ulong Grants, bool IsHolding) : LeaseProcess;
+internal sealed record LeaseHolder(int Round, ulong Grants, bool IsHolding) : LeaseProcess;
 
 /// <summary>A lease request or grant.</summary>
 /// <param name="IsGrant">True for a grant; false for a request.</param>
 /// <param name="Round">The requester's round number.</param>
 [StructLayout(LayoutKind.Auto)]
-public readonly record struct LeaseMessage(bool IsGrant, int Round);
+internal readonly record struct LeaseMessage(bool IsGrant, int Round);

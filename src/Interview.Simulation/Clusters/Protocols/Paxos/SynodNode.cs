@@ -14,7 +14,7 @@ namespace Interview.Simulation.Clusters.Protocols.Paxos;
 /// optimization in the paper. A rejected proposer starts a higher round only if dueling is enabled (section 2.4).
 /// Acceptors are processes 0 to n - 1, and proposers are n and n + 1. Proposer 1 uses odd rounds.
 /// </remarks>
-public sealed class SynodNode : INode<SynodProcess, SynodMessage>, INarratedNode<SynodProcess, SynodMessage>
+internal sealed class SynodNode : INode<SynodProcess, SynodMessage>, INarratedNode<SynodProcess, SynodMessage>
 {
     /// <summary>The value of proposer 1.</summary>
     public const char X = 'X';

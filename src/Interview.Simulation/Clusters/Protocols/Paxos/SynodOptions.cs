@@ -12,7 +12,7 @@ namespace Interview.Simulation.Clusters.Protocols.Paxos;
 /// </param>
 /// <param name="Duel">Whether a rejected proposer retries with a higher round.</param>
 /// <param name="BackOff">Whether a proposer waits a random time before retrying.</param>
-public sealed record SynodOptions(
+internal sealed record SynodOptions(
     int Acceptors, int AcceptedBy, ulong Answering, bool Adopts, bool Duel, bool BackOff)
 {
     /// <summary>The number of acceptors in a majority.</summary>

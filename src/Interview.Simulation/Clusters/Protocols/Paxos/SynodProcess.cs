@@ -12,7 +12,7 @@ namespace Interview.Simulation.Clusters.Protocols.Paxos;
 /// <param name="IsAccepting">Whether the proposer is in phase 2.</param>
 /// <param name="Chosen">The value that the proposer knows to be chosen, or <see cref="NoValue"/>.</param>
 [StructLayout(LayoutKind.Auto)]
-public readonly record struct SynodProcess(
+internal readonly record struct SynodProcess(
     int Round, int AcceptedRound, char Value, ulong Heard, bool IsAccepting, char Chosen)
 {
     /// <summary>The placeholder for a missing value.</summary>
@@ -30,10 +30,10 @@ public readonly record struct SynodProcess(
 /// </param>
 /// <param name="Value">The value accepted or to accept, or <see cref="SynodProcess.NoValue"/>.</param>
 [StructLayout(LayoutKind.Auto)]
-public readonly record struct SynodMessage(SynodMessageKind Kind, int Round, int AcceptedRound, char Value);
+internal readonly record struct SynodMessage(SynodMessageKind Kind, int Round, int AcceptedRound, char Value);
 
 /// <summary>The kinds of Paxos messages.</summary>
-public enum SynodMessageKind
+internal enum SynodMessageKind
 {
     /// <summary>Phase 1a: asks for a promise.</summary>
     Prepare,

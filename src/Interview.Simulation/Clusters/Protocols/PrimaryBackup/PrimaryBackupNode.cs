@@ -18,7 +18,7 @@ namespace Interview.Simulation.Clusters.Protocols.PrimaryBackup;
 /// at any step. It never fails here, whereas a real system would replicate it. A primary ships its whole log, so the
 /// next write repairs a lost one. A restarted replica is a backup. Not modeled: reads and adding replicas.
 /// </remarks>
-public sealed class PrimaryBackupNode(ReplicationOptions options)
+internal sealed class PrimaryBackupNode(ReplicationOptions options)
     : INode<ReplicationProcess, ReplicationMessage>, INarratedNode<ReplicationProcess, ReplicationMessage>
 {
     internal const int WriteTimer = 0;

@@ -10,11 +10,11 @@ namespace Interview.Simulation.Clusters.Protocols.PrimaryBackup;
 /// </param>
 /// <param name="Log">For <see cref="ReplicationMessageKind.Ship"/>, the primary's log.</param>
 [StructLayout(LayoutKind.Auto)]
-public readonly record struct ReplicationMessage(
+internal readonly record struct ReplicationMessage(
     ReplicationMessageKind Kind, int Epoch = 0, int Number = 0, Sequence<int> Log = default);
 
 /// <summary>The kinds of primary-backup messages.</summary>
-public enum ReplicationMessageKind
+internal enum ReplicationMessageKind
 {
     /// <summary>The client writes.</summary>
     Write,

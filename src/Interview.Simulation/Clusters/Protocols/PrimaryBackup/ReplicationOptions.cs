@@ -3,7 +3,7 @@ namespace Interview.Simulation.Clusters.Protocols.PrimaryBackup;
 /// <summary>The replication and failover settings of a primary-backup group.</summary>
 /// <param name="Replicas">The number of replicas, including the primary; from 2 to 16.</param>
 /// <remarks>Processes are indexed in this order: primary, backups, monitor, client.</remarks>
-public sealed record ReplicationOptions(int Replicas)
+internal sealed record ReplicationOptions(int Replicas)
 {
     /// <summary>When a write is acknowledged.</summary>
     public Acknowledgement Acknowledgement { get; init; }

@@ -1,13 +1,13 @@
 namespace Interview.Simulation.Clusters.Protocols.PrimaryBackup;
 
 /// <summary>The state of a replica, monitor, or client in the primary-backup protocol.</summary>
-public abstract record ReplicationProcess;
+internal abstract record ReplicationProcess;
 
 /// <summary>The state of a replica. Only the constructor parameters survive a crash.</summary>
 /// <param name="Epoch">The latest known epoch. Primaries of older epochs are rejected.</param>
 /// <param name="LogEpoch">The epoch of the primary whose log it has.</param>
 /// <param name="Log">The numbers of the writes, oldest first; the register has the value of the last.</param>
-public sealed record Replica(int Epoch, int LogEpoch, Sequence<int> Log) : ReplicationProcess
+internal sealed record Replica(int Epoch, int LogEpoch, Sequence<int> Log) : ReplicationProcess
 {
     /// <summary>Whether this replica accepts writes as the primary.</summary>
     public bool IsPrimary { get; init; }
@@ -22,7 +22,7 @@ public sealed record Replica(int Epoch, int LogEpoch, Sequence<int> Log) : Repli
 /// <summary>The state of the monitor, which never fails.</summary>
 /// <param name="Epoch">The newest epoch that it began.</param>
 /// <param name="Primary">The replica that it promoted last.</param>
-public sealed record Monitor(int Epoch, int Primary) : ReplicationProcess
+internal sealed record Monitor(int Epoch, int Primary) : ReplicationProcess
 {
     /// <summary>A bitmask of the replicas that have answered in this epoch.</summary>
     public ulong Heard { get; init; }
@@ -41,4 +41,4 @@ public sealed record Monitor(int Epoch, int Primary) : ReplicationProcess
 /// <param name="Sent">How many writes it has sent; they are numbered from 1.</param>
 /// <param name="Target">The replica to which it sends.</param>
 /// <param name="Acknowledged">The writes that were acknowledged, in the order of the answers.</param>
-public sealed record ReplicationClient(int Sent, int Target, Sequence<int> Acknowledged) : ReplicationProcess;
+internal sealed record ReplicationClient(int Sent, int Target, Sequence<int> Acknowledged) : ReplicationProcess;

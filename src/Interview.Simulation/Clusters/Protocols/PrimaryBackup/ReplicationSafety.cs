@@ -4,7 +4,7 @@ using Interview.Simulation.Kernel;
 namespace Interview.Simulation.Clusters.Protocols.PrimaryBackup;
 
 /// <summary>The safety properties of primary-backup replication.</summary>
-public static class ReplicationSafety
+internal static class ReplicationSafety
 {
     /// <summary>The invariants: acknowledged writes survive, and each epoch has at most one primary.</summary>
     public static ImmutableArray<Property<ClusterState<ReplicationProcess, ReplicationMessage>>> Properties { get; } =

@@ -9,7 +9,7 @@ namespace Interview.Simulation.Clusters.Protocols.Raft;
 
 /// <summary>Tries every order of one term's election among three <see cref="RaftNode"/>s, with one fault.</summary>
 /// <param name="PersistsVote">Whether a vote survives a restart.</param>
-internal sealed record ElectionCheck(bool PersistsVote, ElectionFault Fault)
+public sealed record ElectionCheck(bool PersistsVote, ElectionFault Fault)
 {
     public const int Servers = 3;
     public const int Term = 5;
@@ -130,7 +130,7 @@ internal sealed record ElectionCheck(bool PersistsVote, ElectionFault Fault)
 }
 
 /// <summary>What can happen in an election. With any fault, several servers can be candidates.</summary>
-internal enum ElectionFault
+public enum ElectionFault
 {
     /// <summary>Only one server times out.</summary>
     None,
@@ -149,4 +149,4 @@ internal enum ElectionFault
 }
 
 /// <summary>An action, the message that it delivers, and the state after it.</summary>
-internal sealed record ElectionStep(ClusterAction Action, RaftMessage? Message, RaftState After);
+public sealed record ElectionStep(ClusterAction Action, RaftMessage? Message, RaftState After);

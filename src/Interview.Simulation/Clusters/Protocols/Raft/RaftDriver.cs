@@ -4,7 +4,7 @@ namespace Interview.Simulation.Clusters.Protocols.Raft;
 
 /// <summary>Takes Raft servers through chosen exchanges. <see cref="RaftNode"/> decides what each one does.</summary>
 /// <remarks>Every message outside the chosen exchange is lost.</remarks>
-internal sealed class RaftDriver(RaftOptions options)
+public sealed class RaftDriver(RaftOptions options)
 {
     private readonly RaftNode _node = new(options);
     private readonly RaftServer[] _servers = [.. options.Begin];

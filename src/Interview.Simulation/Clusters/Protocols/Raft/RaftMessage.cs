@@ -12,7 +12,7 @@ public abstract record RaftServerMessage(int Term) : RaftMessage;
 /// <param name="LastTerm">The term of its last entry.</param>
 /// <param name="LastIndex">The index of its last entry.</param>
 /// <param name="IsTrial">Whether this is a pre-vote, which doesn't change any server's term.</param>
-public sealed record VoteRequest(int Term, int LastTerm, int LastIndex, bool IsTrial) : RaftServerMessage(Term);
+internal sealed record VoteRequest(int Term, int LastTerm, int LastIndex, bool IsTrial) : RaftServerMessage(Term);
 
 /// <summary>The response to a RequestVote request.</summary>
 /// <param name="Term">The requested term if the vote is granted; otherwise the voter's term.</param>

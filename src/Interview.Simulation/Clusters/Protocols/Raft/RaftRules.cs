@@ -33,7 +33,7 @@ public static class RaftRules
     /// <typeparam name="T">The value type, such as a log index, round, or time.</typeparam>
     /// <exception cref="ArgumentException">There is no server.</exception>
     /// <remarks>Section 5.3. For servers at 12, 5, and 0, the result is 5.</remarks>
-    public static T ReachedByMajority<T>(ReadOnlySpan<T> reached)
+    internal static T ReachedByMajority<T>(ReadOnlySpan<T> reached)
         where T : unmanaged, IComparable<T>
     {
         if (reached.IsEmpty)
@@ -57,7 +57,7 @@ public static class RaftRules
     /// Section 5.4.2: an entry of an earlier term is not committed by counting its copies; an entry of the leader's own
     /// term is, and commits all before it.
     /// </remarks>
-    public static int Commit(RaftLog log, int term, int commit, int onMajority, CommitRule rule)
+    internal static int Commit(RaftLog log, int term, int commit, int onMajority, CommitRule rule)
     {
         if (onMajority <= commit)
         {

@@ -8,7 +8,7 @@ namespace Interview.Simulation.Clusters.Protocols.Raft;
 /// Ongaro and Ousterhout 2014, figure 3. A crashed server is checked with its state as of the crash, so its commit
 /// index still counts. Clients are ignored.
 /// </remarks>
-public static class RaftSafety
+internal static class RaftSafety
 {
     /// <summary>
     /// The four invariants: election safety, log matching, leader completeness, and state machine safety.

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Simulation.Clusters.Protocols.Raft;
 
 /// <summary>The servers' states after a step, and the messages that arrived during it.</summary>
-internal sealed record RaftSnapshot(
+public sealed record RaftSnapshot(
     string Caption,
     ImmutableArray<RaftServer> Servers,
     ImmutableHashSet<int> Down,
@@ -18,4 +18,4 @@ internal sealed record RaftSnapshot(
         Servers[server].Log.LastIndex - CountShared(Servers[server].Log, later.Servers[server].Log);
 }
 
-internal sealed record RaftDelivery(int From, int To, RaftMessage Message);
+public sealed record RaftDelivery(int From, int To, RaftMessage Message);

@@ -15,7 +15,7 @@ namespace Interview.Simulation.Clusters.Protocols.Saga;
 /// Patterns", 2018, section 4.3. Not modeled: parallel steps, choreography, savepoints, and failures after the last
 /// compensatable step.
 /// </remarks>
-public sealed class SagaNode(SagaOptions options)
+internal sealed class SagaNode(SagaOptions options)
     : INode<SagaProcess, SagaMessage>, INarratedNode<SagaProcess, SagaMessage>
 {
     private const int OrchestratorIndex = 0;

@@ -3,7 +3,7 @@ namespace Interview.Simulation.Clusters.Protocols.Saga;
 /// <summary>A saga's steps and injected failures.</summary>
 /// <param name="Steps">The number of steps, each on its own service; from 1 to 32.</param>
 /// <remarks>The orchestrator is process 0, the service of step i is process i, and any reader comes last.</remarks>
-public sealed record SagaOptions(int Steps)
+internal sealed record SagaOptions(int Steps)
 {
     /// <summary>The maximum duration of a compensation attempt, in microseconds.</summary>
     internal const long AttemptMicroseconds = 1_000;

@@ -1,12 +1,12 @@
 namespace Interview.Simulation.Clusters.Protocols.Saga;
 
 /// <summary>The state of a saga's orchestrator, service, or reader.</summary>
-public abstract record SagaProcess;
+internal abstract record SagaProcess;
 
 /// <summary>The state of the orchestrator; all of it is durable.</summary>
 /// <param name="Stage">A saga's current phase or final outcome.</param>
 /// <param name="Step">The one-based current step, or 0 after the saga ends.</param>
-public sealed record SagaOrchestrator(SagaStage Stage, int Step) : SagaProcess
+internal sealed record SagaOrchestrator(SagaStage Stage, int Step) : SagaProcess
 {
     /// <summary>Whether the saga is over.</summary>
     public bool IsOver => Step == 0;
@@ -18,7 +18,7 @@ public sealed record SagaOrchestrator(SagaStage Stage, int Step) : SagaProcess
 /// <param name="Effect">The status of a saga step.</param>
 /// <param name="Failures">How many attempts of its compensation have failed.</param>
 /// <param name="IsUndoing">Whether a compensation attempt is in progress.</param>
-public sealed record SagaService(SagaEffect Effect, int Failures, bool IsUndoing) : SagaProcess
+internal sealed record SagaService(SagaEffect Effect, int Failures, bool IsUndoing) : SagaProcess
 {
     /// <summary>How many local transactions for the step and its compensation have committed.</summary>
     public int Commits => Effect switch
@@ -34,10 +34,10 @@ public sealed record SagaService(SagaEffect Effect, int Failures, bool IsUndoing
 
 /// <summary>The state of the reader.</summary>
 /// <param name="HasActed">Whether it has acted on what step 1 did.</param>
-public sealed record SagaReader(bool HasActed) : SagaProcess;
+internal sealed record SagaReader(bool HasActed) : SagaProcess;
 
 /// <summary>A saga's current phase or final outcome.</summary>
-public enum SagaStage
+internal enum SagaStage
 {
     /// <summary>The saga is executing its steps in order.</summary>
     Forward,

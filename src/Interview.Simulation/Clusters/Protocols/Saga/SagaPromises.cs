@@ -4,7 +4,7 @@ using Interview.Simulation.Kernel;
 namespace Interview.Simulation.Clusters.Protocols.Saga;
 
 /// <summary>The atomicity and isolation properties of a saga, as predicates over process states.</summary>
-public static class SagaPromises
+internal static class SagaPromises
 {
     /// <summary>
     /// The property that every run eventually completes or compensates all steps. It holds if failures are bounded.

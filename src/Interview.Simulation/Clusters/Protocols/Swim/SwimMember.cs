@@ -9,13 +9,13 @@ namespace Interview.Simulation.Clusters.Protocols.Swim;
 /// <param name="Period">How many protocol periods it has begun.</param>
 /// <param name="Target">The member that it probes in this period, or -1.</param>
 /// <param name="IsAnswered">Whether the target has responded, directly or through a proxy.</param>
-public sealed record SwimMember(Sequence<SwimView> Views, int Period, int Target, bool IsAnswered);
+internal sealed record SwimMember(Sequence<SwimView> Views, int Period, int Target, bool IsAnswered);
 
 /// <summary>One member's view of another's status and incarnation.</summary>
 /// <param name="Status">A member's liveness, as seen by another member.</param>
 /// <param name="Incarnation">The incarnation number, which only the member itself can increase.</param>
 [StructLayout(LayoutKind.Auto)]
-public readonly record struct SwimView(SwimStatus Status, int Incarnation)
+internal readonly record struct SwimView(SwimStatus Status, int Incarnation)
 {
     /// <summary>Determines whether this view supersedes another view of the same member.</summary>
     /// <remarks>
@@ -50,11 +50,11 @@ public enum SwimStatus
 /// <param name="Period">The period of the origin.</param>
 /// <param name="Views">What the sender believes of each member.</param>
 [StructLayout(LayoutKind.Auto)]
-public readonly record struct SwimMessage(
+internal readonly record struct SwimMessage(
     SwimMessageKind Kind, int Origin, int Target, int Period, Sequence<SwimView> Views);
 
 /// <summary>The kinds of SWIM messages.</summary>
-public enum SwimMessageKind
+internal enum SwimMessageKind
 {
     /// <summary>Probes whether the target is alive.</summary>
     Ping,

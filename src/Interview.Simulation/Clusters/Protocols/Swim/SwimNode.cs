@@ -15,7 +15,7 @@ namespace Interview.Simulation.Clusters.Protocols.Swim;
 /// shuffled order of section 4.3 does. Messages carry the sender's full view, whereas the paper sends a few recent
 /// changes. Not modeled: joining, and rejoining after being declared dead.
 /// </remarks>
-public sealed class SwimNode(SwimOptions options)
+internal sealed class SwimNode(SwimOptions options)
     : INode<SwimMember, SwimMessage>, INarratedNode<SwimMember, SwimMessage>
 {
     private const int PeriodTimer = 0;

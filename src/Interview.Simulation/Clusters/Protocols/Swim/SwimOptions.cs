@@ -2,7 +2,7 @@ namespace Interview.Simulation.Clusters.Protocols.Swim;
 
 /// <summary>The group size and failure detection settings for SWIM.</summary>
 /// <param name="Members">The number of members; from 2 to 64.</param>
-public sealed record SwimOptions(int Members)
+internal sealed record SwimOptions(int Members)
 {
     /// <summary>The number of members asked to probe an unresponsive peer (k in the paper); at least 0.</summary>
     public int Proxies { get; init; } = 2;

@@ -14,7 +14,7 @@ namespace Interview.Simulation.Clusters.Protocols.TwoPhaseCommit;
 /// coordinator messages one participant per step, so it can crash between any two. Not modeled: multiple transactions,
 /// acknowledgments and log truncation, read-only votes, and heuristic decisions.
 /// </remarks>
-public sealed class CommitNode(CommitOptions options)
+internal sealed class CommitNode(CommitOptions options)
     : INode<CommitProcess, CommitMessage>, INarratedNode<CommitProcess, CommitMessage>
 {
     internal const int StepTimer = 0;

@@ -3,7 +3,7 @@ namespace Interview.Simulation.Clusters.Protocols.TwoPhaseCommit;
 /// <summary>The process counts, timeouts, and termination protocol for two-phase commit.</summary>
 /// <param name="Participants">The number of participants, excluding coordinators; from 1 to 31.</param>
 /// <remarks>Coordinators are indexed before participants.</remarks>
-public sealed record CommitOptions(int Participants)
+internal sealed record CommitOptions(int Participants)
 {
     /// <summary>
     /// The number of coordinator replicas, from 1 to 31. One gives classic 2PC; with 2F+1, the decision survives F

@@ -1,13 +1,13 @@
 namespace Interview.Simulation.Clusters.Protocols.TwoPhaseCommit;
 
 /// <summary>The state of a two-phase commit coordinator or participant.</summary>
-public abstract record CommitProcess;
+internal abstract record CommitProcess;
 
 /// <summary>The state of a coordinator. Only the constructor parameters, which form its log, survive a crash.</summary>
 /// <param name="Promised">The highest ballot promised; at least 0.</param>
 /// <param name="LoggedIn">The ballot of the decision in its log, or -1.</param>
 /// <param name="Logged">The decision in its log.</param>
-public sealed record Coordinator(int Promised, int LoggedIn, CommitDecision Logged) : CommitProcess
+internal sealed record Coordinator(int Promised, int LoggedIn, CommitDecision Logged) : CommitProcess
 {
     /// <summary>
     /// The ballot that this coordinator leads, or -1. Only ballot 0, the first coordinator's, collects votes.
@@ -48,7 +48,7 @@ public sealed record Coordinator(int Promised, int LoggedIn, CommitDecision Logg
 
 /// <summary>The state of a participant. Every phase except working survives a crash.</summary>
 /// <param name="Phase">The current protocol phase.</param>
-public sealed record Participant(ParticipantPhase Phase) : CommitProcess
+internal sealed record Participant(ParticipantPhase Phase) : CommitProcess
 {
     /// <summary>Whether the participant voted yes and is blocked waiting for the decision.</summary>
     public bool IsInDoubt => Phase == ParticipantPhase.Prepared;
@@ -58,7 +58,7 @@ public sealed record Participant(ParticipantPhase Phase) : CommitProcess
 }
 
 /// <summary>The phases of a two-phase commit participant.</summary>
-public enum ParticipantPhase
+internal enum ParticipantPhase
 {
     /// <summary>The participant hasn't voted and can abort unilaterally.</summary>
     Working,

@@ -5,7 +5,7 @@ namespace Interview.Simulation.Clusters.Protocols.TwoPhaseCommit;
 
 /// <summary>The safety properties of atomic commit, as predicates over process states.</summary>
 /// <remarks>Bernstein, Hadzilacos and Goodman 1987, section 7.3: conditions AC1 and AC3.</remarks>
-public static class CommitSafety
+internal static class CommitSafety
 {
     /// <summary>The invariants: all participants agree, and none commits unless all voted yes.</summary>
     public static ImmutableArray<Property<ClusterState<CommitProcess, CommitMessage>>> Properties { get; } =

@@ -12,7 +12,7 @@ namespace Interview.Simulation.Clusters.Protocols.TwoPhaseCommit;
 /// Participants that lose the coordinator poll each other once, which suffices if only the coordinator can crash. Not
 /// modeled: recovery, and the coordinator election needed for more crashes.
 /// </remarks>
-public sealed class ThreePhaseNode(int participants) : INode<ThreePhaseProcess, ThreePhaseMessage>
+internal sealed class ThreePhaseNode(int participants) : INode<ThreePhaseProcess, ThreePhaseMessage>
 {
     private const int CoordinatorIndex = 0;
     private const int StepTimer = 0;

@@ -8,10 +8,10 @@ namespace Interview.Simulation.Clusters.Protocols.TwoPhaseCommit;
 /// <param name="Answers">The participants that answered the coordinator in its phase, as a set of bits.</param>
 /// <param name="Seen">A bitmask of the phases that peers reported after the coordinator timed out.</param>
 [StructLayout(LayoutKind.Auto)]
-public readonly record struct ThreePhaseProcess(ThreePhase Phase, int Sent, ulong Answers, int Seen);
+internal readonly record struct ThreePhaseProcess(ThreePhase Phase, int Sent, ulong Answers, int Seen);
 
 /// <summary>The phases of three-phase commit.</summary>
-public enum ThreePhase
+internal enum ThreePhase
 {
     /// <summary>The participant hasn't voted, or the coordinator is collecting votes.</summary>
     Working,
@@ -33,10 +33,10 @@ public enum ThreePhase
 /// <param name="Kind">The message kind.</param>
 /// <param name="Phase">The phase that the receiver is to enter, or that the sender is in.</param>
 [StructLayout(LayoutKind.Auto)]
-public readonly record struct ThreePhaseMessage(ThreePhaseMessageKind Kind, ThreePhase Phase);
+internal readonly record struct ThreePhaseMessage(ThreePhaseMessageKind Kind, ThreePhase Phase);
 
 /// <summary>The kinds of three-phase commit messages.</summary>
-public enum ThreePhaseMessageKind
+internal enum ThreePhaseMessageKind
 {
     /// <summary>The coordinator asks a participant to enter a phase.</summary>
     Enter,

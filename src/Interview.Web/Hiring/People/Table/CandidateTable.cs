@@ -26,21 +26,22 @@ public sealed record CandidateTable(Team Team, CandidateQuery Query, CandidateLi
     public bool HasInterviews => List.Sources.Any(source => !source.IsTest) || Rounds.OfType<InterviewRound>().Any();
 
     /// <summary>Returns the URL that a test's or a set's own pages start with.</summary>
-    public string GetBaseUrl(RoundSource source) =>
+    internal string GetBaseUrl(RoundSource source) =>
         source.IsTest ? $"{TeamUrl}/assessments/{source.Id}" : $"{TeamUrl}/sets/{source.Id}";
 
-    public string GetRankingUrl(RoundSource? source) =>
+    internal string GetRankingUrl(RoundSource? source) =>
         source is null ? $"{TeamUrl}/candidates" : CandidateUrls.GetRanking(Team.Id, source);
 
-    public string GetUrl(CandidateQuery query) => $"{GetRankingUrl(Source)}{query.ToQueryString()}";
+    internal string GetUrl(CandidateQuery query) => $"{GetRankingUrl(Source)}{query.ToQueryString()}";
 
     /// <summary>Returns what a round's candidate was told, or null if that's hidden.</summary>
-    public DecisionStatus? FindStatus(CandidateRound round) => List.Statuses.GetValueOrDefault(round.Id);
+    internal DecisionStatus? FindStatus(CandidateRound round) => List.Statuses.GetValueOrDefault(round.Id);
 
-    public string GetReportUrl(CandidateRound round) => CandidateUrls.GetPage(Team.Id, round.Assessment, round.Record);
+    internal string GetReportUrl(CandidateRound round) =>
+        CandidateUrls.GetPage(Team.Id, round.Assessment, round.Record);
 
     /// <summary>Returns a source's title, with whatever tells it from a test that has the same one.</summary>
-    public string GetLabel(RoundSource source)
+    internal string GetLabel(RoundSource source)
     {
         if (!List.Sources.Any(other => other.IsTest && other != source && other.Title == source.Title))
         {
@@ -53,7 +54,7 @@ public sealed record CandidateTable(Team Team, CandidateQuery Query, CandidateLi
     }
 
     /// <summary>A row can be selected only if it's clear which round it stands for.</summary>
-    public bool CanSelect(ListedCandidate row)
+    internal bool CanSelect(ListedCandidate row)
     {
         if (!CanCurate || !row.Main.IsDecidable)
         {

@@ -21,10 +21,11 @@ public sealed class SetResults
     /// <summary>The exposure of each question that the team has asked, by ID.</summary>
     public IReadOnlyDictionary<string, Exposure> Exposures { get; init; } = ImmutableDictionary<string, Exposure>.Empty;
 
-    public Exposure? FindExposure(ItemReport report) => Exposures.GetValueOrDefault(report.Question.Id);
+    internal Exposure? FindExposure(ItemReport report) => Exposures.GetValueOrDefault(report.Question.Id);
 
     /// <summary>A few words for the question's row, such as "Weak signal", or null.</summary>
-    public string? FindWarning(ItemReport report) => FindSignal(report) is { IsGood: false } found ? found.Label : null;
+    internal string? FindWarning(ItemReport report) =>
+        FindSignal(report) is { IsGood: false } found ? found.Label : null;
 
     internal QuestionSignal? FindSignal(ItemReport report) => QuestionSignal.Find(report, FindExposure(report));
 

@@ -84,7 +84,7 @@ public sealed class RunDraft
     internal RaceDraft? Race { get; }
 
     /// <summary>Creates a draft for a question, or returns null if it isn't answered with a run or settings.</summary>
-    public static RunDraft? Of(DrillQuestion question) => question switch
+    internal static RunDraft? Of(DrillQuestion question) => question switch
     {
         ScheduleQuestion schedule => new RunDraft(schedule.Drill, question, canBelieve: false),
         ClaimQuestion claim => new RunDraft(claim.Drill.Refutation, question, canBelieve: true),
@@ -92,7 +92,7 @@ public sealed class RunDraft
     };
 
     /// <summary>Restores an earlier answer. An invalid value is ignored.</summary>
-    public void Load(string value)
+    internal void Load(string value)
     {
         if (value == ClaimQuestion.Holds && CanBelieve)
         {
@@ -116,10 +116,10 @@ public sealed class RunDraft
     }
 
     /// <summary>Accepts the claim, or starts refuting it.</summary>
-    public void SetBelief(bool believes) => Believes = believes;
+    internal void SetBelief(bool believes) => Believes = believes;
 
     /// <summary>Advances the run by the chosen step.</summary>
-    public void Choose(ushort choice)
+    internal void Choose(ushort choice)
     {
         if (Playback is not { } run || run.Step >= RunDrill.MostSteps)
         {
@@ -137,7 +137,7 @@ public sealed class RunDraft
     }
 
     /// <summary>Undoes the last step.</summary>
-    public void Undo()
+    internal void Undo()
     {
         if (Playback is { Step: > 0 } run)
         {
@@ -147,14 +147,14 @@ public sealed class RunDraft
     }
 
     /// <summary>Resets the run to its initial state.</summary>
-    public void Restart()
+    internal void Restart()
     {
         Playback = (Drill as RunDrill)?.Start();
         Steps = [];
     }
 
     /// <summary>Sets a parameter.</summary>
-    public void SetParameter(string parameter, string value)
+    internal void SetParameter(string parameter, string value)
     {
         Settings = Settings.With(parameter, value).Settings;
         IsSet = true;

@@ -10,7 +10,7 @@ namespace Interview.Web.Site.Operating.Users;
 /// <param name="Name">The command's name.</param>
 /// <param name="Summary">What it does, for the help.</param>
 /// <param name="Work">Runs the command with its argument and returns the exit code.</param>
-internal sealed record UserCommand(string Name, string Summary, Func<UserConsole, string, Task<int>> Work)
+public sealed record UserCommand(string Name, string Summary, Func<UserConsole, string, Task<int>> Work)
 {
     public static readonly ImmutableArray<UserCommand> All =
     [
@@ -44,7 +44,7 @@ internal sealed record UserCommand(string Name, string Summary, Func<UserConsole
     /// <summary>Builds the app without starting it, and runs the command.</summary>
     /// <returns>The exit code.</returns>
     /// <exception cref="SettingException">The address is missing.</exception>
-    public async Task<int> Run(WebApplicationBuilder builder, string? argument)
+    internal async Task<int> Run(WebApplicationBuilder builder, string? argument)
     {
         if (argument is null && NeedsAddress)
         {

@@ -12,7 +12,7 @@ using Microsoft.AspNetCore.Identity;
 namespace Interview.Web.Site.Operating.Users;
 
 /// <summary>Implements the account management commands. Each method returns an exit code.</summary>
-internal sealed class UserConsole(
+public sealed class UserConsole(
     Stream output,
     TextWriter errors,
     UserOperations operations,
@@ -22,7 +22,7 @@ internal sealed class UserConsole(
     IServiceProvider services)
 {
     /// <summary>Prints a line for each account, with tabs between its columns.</summary>
-    public async Task<int> List(string words)
+    internal async Task<int> List(string words)
     {
         await Print("ID\taddress\tlast seen\tsigns in with\tstatus");
         foreach (var user in await users.Search(new UserSearch { Words = words }, 0, int.MaxValue))
@@ -56,7 +56,7 @@ internal sealed class UserConsole(
     }
 
     /// <summary>Applies an action to the account with the given email address or ID.</summary>
-    public async Task<int> Apply(UserAct act, string emailOrId)
+    internal async Task<int> Apply(UserAct act, string emailOrId)
     {
         var account = await FindAccount(emailOrId);
         if (account is null)

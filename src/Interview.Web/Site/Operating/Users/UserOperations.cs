@@ -6,7 +6,7 @@ using Interview.Web.Accounts.SigningIn;
 namespace Interview.Web.Site.Operating.Users;
 
 /// <summary>The account operations shared by the operators' pages and the command line.</summary>
-internal sealed class UserOperations(
+public sealed class UserOperations(
     UserActs acts, PasswordReset reset, CookieValidator cookies, ILogger<UserOperations> log)
 {
     /// <summary>Creates an account.</summary>
@@ -26,7 +26,7 @@ internal sealed class UserOperations(
 
     /// <inheritdoc cref="UserActs.Perform"/>
     /// <remarks>Ending a sign-in takes effect immediately on this node, and within a minute on others.</remarks>
-    public async Task<AccountOutcome> Apply(UserAct act, Guid account, Guid? by)
+    internal async Task<AccountOutcome> Apply(UserAct act, Guid account, Guid? by)
     {
         var outcome = await acts.Perform(act, account, by);
         if (outcome != AccountOutcome.Succeeded)
