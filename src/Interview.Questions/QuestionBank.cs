@@ -121,9 +121,6 @@ public sealed class QuestionBank : IQuestionSource
     /// <summary>The study plans, by slug.</summary>
     public ImmutableArray<StudyPlan> Plans => _plans.Value;
 
-    /// <summary>The works that can be cited, in the order of <c>sources.yaml</c>.</summary>
-    public ImmutableArray<Source> Sources => _content.Registers.Sources;
-
     /// <summary>The misconceptions of <c>misconceptions.yaml</c>, by module.</summary>
     public ImmutableArray<Misconception> Misconceptions => _misconceptions.Value;
 

@@ -28,7 +28,6 @@ internal static partial class EstimateReader
     {
         var text = clause.Text;
         var label = new Utterance(LabelEnd.Split(text, 2)[0]);
-        var isQualified = Qualifier.IsMatch(text);
         var end = 0;
         foreach (var number in clause.Numbers)
         {
@@ -44,7 +43,6 @@ internal static partial class EstimateReader
                 {
                     IsOperand = isOperand,
                     IsBare = !Noun.IsMatch(suffix),
-                    IsQualified = isQualified,
                 };
                 yield return ApplyLabelUnit(estimate);
             }
@@ -106,11 +104,4 @@ internal static partial class EstimateReader
         Options,
         1000)]
     private static partial Regex PerSecond { get; }
-
-    [GeneratedRegex(
-        @"\b(per|each|every)\b(?!\s(s|sec|second|hour|day|month|year)\b)|/\s*(server|node|shard|host|user)"
-        + @"|\b(single|one (?![mb]illion)\w+|handles|can (do|take|handle|serve|hold)|capacity|limits?|miss(es)?)\b",
-        Options,
-        1000)]
-    private static partial Regex Qualifier { get; }
 }

@@ -10,21 +10,11 @@ namespace Interview.Mocks.Estimates;
 internal sealed record StatedEstimate(
     StatedNumber Number, EstimateUnit Unit, Utterance Suffix, Utterance Label, Utterance Clause)
 {
-    private static readonly Phrases PerMachine = new("per/each/single server/node/shard/host/machine/instance/user");
-
-    /// <summary>Whether it's a less likely reading of the digits, such as the 500 in "4 500".</summary>
-    public bool IsAlternative => !Clause.Numbers.Contains(Number);
-
-    public bool IsPerMachine => PerMachine.AreIn(Clause.Numbers.Length == 1 ? Clause : Suffix);
-
     /// <summary>Whether it's an input to a calculation.</summary>
     public bool IsOperand { get; init; }
 
     /// <summary>Whether no noun follows it, as in "about 40k at peak".</summary>
     public bool IsBare { get; init; }
-
-    /// <summary>Whether its clause mentions one server, one item, or a limit, so it may not be a total.</summary>
-    public bool IsQualified { get; init; }
 
     /// <summary>Whether its sentence has a rate per second, or divides by the seconds in a day.</summary>
     public bool IsNearRate { get; init; }
@@ -43,9 +33,7 @@ internal sealed record StatedEstimate(
     }
 
     /// <summary>Its value in the expected number's unit, or null if it measures something else.</summary>
-    /// <param name="expected">The expected number.</param>
-    /// <param name="isAnswer">Whether it answers a question about that number, which implies the unit.</param>
-    public double? ConvertTo(ExpectedNumber expected, bool isAnswer = false)
+    public double? ConvertTo(ExpectedNumber expected)
     {
         var target = EstimateUnit.Parse(expected.Unit);
         if (Unit.Dimension != target.Dimension)
@@ -55,7 +43,7 @@ internal sealed record StatedEstimate(
 
         if (Unit.Dimension == Dimension.Count)
         {
-            return IsCountOf(expected, target.Period, isAnswer) ? Number.Value : null;
+            return IsCountOf(expected, target.Period) ? Number.Value : null;
         }
 
         // The sizing sheet shows every rate per second, even the data for a day.
@@ -74,7 +62,7 @@ internal sealed record StatedEstimate(
         };
     }
 
-    private bool IsCountOf(ExpectedNumber expected, string? period, bool isAnswer)
+    private bool IsCountOf(ExpectedNumber expected, string? period)
     {
         if (Unit.Period is not null)
         {
@@ -89,11 +77,11 @@ internal sealed record StatedEstimate(
                 return true;
             }
 
-            return canOmitUnit && (isAnswer || IsNearRate || Names(Clause, expected));
+            return canOmitUnit && (IsNearRate || Names(Clause, expected));
         }
 
         var impliesPerSecond = IsNearRate && period == EstimateUnit.Second;
-        return canOmitUnit && (isAnswer || impliesPerSecond);
+        return canOmitUnit && impliesPerSecond;
     }
 
     private static bool Names(Utterance words, ExpectedNumber expected)

@@ -22,9 +22,6 @@ public sealed class Registers(
     /// <summary>The topics in order.</summary>
     public ImmutableArray<Topic> Topics => topics.Entries;
 
-    /// <summary>The sources in order.</summary>
-    public ImmutableArray<Source> Sources => sources.Entries;
-
     /// <summary>The misconceptions in order.</summary>
     public ImmutableArray<Misconception> Misconceptions => misconceptions.Entries;
 

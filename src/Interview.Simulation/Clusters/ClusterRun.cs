@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Interview.Simulation.Kernel;
 using Interview.Simulation.Traces;
 
@@ -13,27 +12,13 @@ internal sealed class ClusterRun<TState, TMessage>(ClusterSystem<TState, TMessag
     where TMessage : IEquatable<TMessage>
 {
     private readonly INarrator<ClusterState<TState, TMessage>, ClusterAction> _narrator = system.Narrate();
-    private readonly ImmutableArray<ushort>.Builder _choices = ImmutableArray.CreateBuilder<ushort>();
     private readonly List<ClusterAction> _enabled = [];
 
     /// <summary>The current cluster state.</summary>
     public ClusterState<TState, TMessage> State { get; private set; } = system.Initial;
 
-    /// <summary>The index of each step's action among the actions that were enabled at that step.</summary>
-    public ImmutableArray<ushort> Choices => _choices.ToImmutable();
-
     /// <summary>The trace so far.</summary>
     public Trace Trace => _narrator.Build();
-
-    /// <summary>Applies an action to the current state.</summary>
-    /// <exception cref="ArgumentException">The action isn't enabled or has no effect.</exception>
-    public void Take(ClusterAction action)
-    {
-        if (!TryTake(action))
-        {
-            throw new ArgumentException($"{system.Name(State, action)}: that cannot happen now.", nameof(action));
-        }
-    }
 
     /// <summary>Applies an action if it is enabled and has an effect.</summary>
     /// <returns>Whether the action was applied.</returns>
@@ -41,14 +26,12 @@ internal sealed class ClusterRun<TState, TMessage>(ClusterSystem<TState, TMessag
     {
         _enabled.Clear();
         system.Enabled(State, _enabled);
-        var choice = _enabled.IndexOf(action);
-        if (choice < 0 || !system.TryApply(State, action, out var next))
+        if (!_enabled.Contains(action) || !system.TryApply(State, action, out var next))
         {
             return false;
         }
 
         _narrator.Step(State, action, next);
-        _choices.Add(checked((ushort)choice));
         State = next;
         return true;
     }
@@ -95,10 +78,4 @@ internal sealed class ClusterRun<TState, TMessage>(ClusterSystem<TState, TMessag
 
         return false;
     }
-
-    /// <summary>Applies an action, such as a crash, restart, or pause, to a process.</summary>
-    /// <param name="kind">The kind of action.</param>
-    /// <param name="process">The process index.</param>
-    /// <exception cref="ArgumentException">The action isn't enabled.</exception>
-    public void Take(ClusterActionKind kind, int process) => Take(new ClusterAction(kind, process));
 }

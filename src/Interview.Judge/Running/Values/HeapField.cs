@@ -25,7 +25,6 @@ internal static class HeapField
 
         /// <summary>See <see cref="SystemClock"/>.</summary>
         public const int Elapsed = 6;
-        public const int Count = 7;
     }
 
     /// <summary>A thread or a process that is alive.</summary>

@@ -93,8 +93,6 @@ internal abstract class LanesNarrator : Narrator
 
     protected int GetLane(RunEvent runEvent) => GetLane(runEvent.Lane);
 
-    protected string GetName(string id) => Lanes[GetLane(id)].Name;
-
     /// <summary>The arrow of a message that arrives, or is lost, in an event.</summary>
     protected Arrow CreateArrow(RunEvent runEvent, string text = "", SceneStyle? look = null) =>
         new(

@@ -21,22 +21,4 @@ internal static class Stampede
                 $"ceil({rate}/s x {Figure.Format(computeMs / 1000.0)} s) = {misses}"),
         ]);
     }
-
-    /// <summary>Counts the cache misses in a stampede by simulating each request.</summary>
-    /// <param name="rate">The requests per second, evenly spaced from expiration; from 1 to 1,000,000.</param>
-    /// <param name="computeMs">How long the value takes to compute, in milliseconds; from 1 to 86,400,000.</param>
-    public static long CountMisses(int rate, int computeMs)
-    {
-        Required.Within(rate, 1, 1_000_000);
-        Required.Within(computeMs, 1, 86_400_000);
-        var request = 0L;
-
-        // Request i arrives at i / rate seconds. Scale both sides by 1000 x rate to use integers.
-        while (request * 1000 < (long)computeMs * rate)
-        {
-            request++;
-        }
-
-        return request;
-    }
 }

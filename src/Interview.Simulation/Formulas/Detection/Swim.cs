@@ -10,9 +10,6 @@ internal static class Swim
     /// <summary>The maximum number of members.</summary>
     public const int MostMembers = 1_000_000;
 
-    /// <summary>The upper bound on mean detection time for any group size: e / (e - 1) periods.</summary>
-    public const double LimitPeriods = Math.E / (Math.E - 1);
-
     /// <summary>Returns the mean number of periods up to and including the first ping of a dead member.</summary>
     /// <param name="members">The group size (n), including the dead member; from 2 to 1,000,000.</param>
     /// <exception cref="ArgumentOutOfRangeException">The number is outside its range.</exception>

@@ -7,18 +7,6 @@ internal static class Binomial
     public static double Exactly(int n, int k, double p) =>
         Math.Exp(LogCount(n, k) + Log(p, k) + Log(1 - p, n - k));
 
-    /// <summary>Returns the probability of at least k successes in n trials with probability p.</summary>
-    public static double AtLeast(int n, int k, double p)
-    {
-        var chance = 0.0;
-        for (var i = n; i >= k; i--)
-        {
-            chance += Exactly(n, i, p);
-        }
-
-        return Math.Min(chance, 1);
-    }
-
     /// <summary>Returns ln C(n, k). The coefficient itself overflows a double at about n = 1030.</summary>
     private static double LogCount(int n, int k)
     {

@@ -99,28 +99,6 @@ internal sealed record ErrorBudget
         ]);
     }
 
-    /// <summary>Counts the minutes of budget that an incident consumes by simulating evenly spaced requests.</summary>
-    /// <param name="minutes">The incident's duration; at least 0.</param>
-    /// <param name="requestsAMinute">The requests per minute; at least 1.</param>
-    /// <param name="failsEvery">The failure interval n, where every nth request fails; at least 1.</param>
-    /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
-    public static double CountUsed(int minutes, int requestsAMinute, int failsEvery)
-    {
-        ArgumentOutOfRangeException.ThrowIfNegative(minutes);
-        ArgumentOutOfRangeException.ThrowIfLessThan(requestsAMinute, 1);
-        ArgumentOutOfRangeException.ThrowIfLessThan(failsEvery, 1);
-        var failed = 0L;
-        for (var request = 1L; request <= (long)minutes * requestsAMinute; request++)
-        {
-            if (request % failsEvery == 0)
-            {
-                failed++;
-            }
-        }
-
-        return (double)failed / requestsAMinute;
-    }
-
     private static Fraction Multiply(Fraction share, int factor) =>
         Fraction.Of(share.Numerator * factor, share.Denominator);
 

@@ -24,25 +24,6 @@ internal sealed record RetryBudget(decimal Ratio)
         ]);
     }
 
-    /// <summary>Counts the total calls, including retries, that a client makes when every call fails.</summary>
-    /// <param name="requests">The number of requests; at least 0.</param>
-    /// <param name="attempts">The maximum attempts per request, including the first; from 1 to 1000.</param>
-    public long CallsWhenAllFail(int requests, int attempts)
-    {
-        ArgumentOutOfRangeException.ThrowIfNegative(requests);
-        Required.Within(attempts, 1, Retries.Most);
-        var retries = 0L;
-        for (var request = 1; request <= requests; request++)
-        {
-            for (var attempt = 1; attempt < attempts && retries + 1 <= Ratio * request; attempt++)
-            {
-                retries++;
-            }
-        }
-
-        return requests + retries;
-    }
-
     private static decimal RequireNotNegative(decimal value, string name)
     {
         if (value < 0)

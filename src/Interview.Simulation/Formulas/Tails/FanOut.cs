@@ -56,24 +56,6 @@ internal sealed record FanOut
         ]);
     }
 
-    /// <summary>
-    /// Returns the per-call latency quantile that determines a given quantile of the slowest of many calls.
-    /// </summary>
-    /// <param name="share">The quantile of the slowest, such as 0.99; from 0 to 1.</param>
-    /// <param name="calls">How many calls; from 1 to 1,000,000.</param>
-    /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
-    public static Explained<double> QuantileOfOne(double share, int calls)
-    {
-        Required.Within(share, 0, 1);
-        Required.Within(calls, 1, MostCalls);
-        var perCall = Math.Pow(share, 1.0 / calls);
-        return new(perCall,
-        [
-            new("The slowest call finishes in time only if every call does, so the probabilities multiply.",
-                $"{Figure.Format(share)}^(1/{calls}) = {Figure.Format(perCall)}"),
-        ]);
-    }
-
     /// <summary>Estimates the fraction of slow requests by simulation.</summary>
     /// <param name="trials">The number of trials; at least 1.</param>
     public Estimate Sample(int trials, Xoshiro256 random) => Draw.Share(trials, () =>

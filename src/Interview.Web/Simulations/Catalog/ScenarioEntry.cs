@@ -19,7 +19,4 @@ public sealed record ScenarioEntry(
 
     /// <summary>A sentence that gives no result away.</summary>
     public string? Summary => Story?.Summary ?? Text?.Summary;
-
-    /// <summary>Whether its runs can be steered by hand.</summary>
-    public bool IsPlayable => Scenario is IPlayableScenario;
 }

@@ -16,7 +16,6 @@ public sealed class CachingTests
     public void Every_request_misses_until_the_first_has_computed_the_value(int rate, int computeMs, int misses)
     {
         Assert.Equal(misses, Stampede.Misses(rate, computeMs).Value);
-        Assert.Equal(misses, Stampede.CountMisses(rate, computeMs));
     }
 
     [Theory]

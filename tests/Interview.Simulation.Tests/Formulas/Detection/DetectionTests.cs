@@ -43,9 +43,8 @@ public sealed class DetectionTests
     [Fact]
     public void However_large_the_group_Swim_needs_at_most_1_582_periods()
     {
-        Assert.Equal(1.582, Swim.LimitPeriods, .0005);
-        Assert.Equal(Swim.LimitPeriods, Swim.MeanPeriods(1_000_000).Value, 1e-5);
-        Assert.True(Swim.MeanPeriods(1_000).Value < Swim.LimitPeriods);
+        Assert.Equal(1.582, Swim.MeanPeriods(1_000_000).Value, .0005);
+        Assert.True(Swim.MeanPeriods(1_000).Value < 1.582);
     }
 
     [Theory]

@@ -55,9 +55,9 @@ public sealed class ReliabilityTests
     [InlineData(30, 4)]
     public void Counting_failed_requests_gives_the_minutes_that_an_incident_uses(int minutes, int failsEvery) =>
         Assert.Equal(
-        ErrorBudget.Used(minutes, Fraction.Of(1, failsEvery)).Value.ToDouble(),
-        ErrorBudget.CountUsed(minutes, 1_000, failsEvery),
-        1e-9);
+            Enumerable.Range(1, minutes * 1_000).Count(request => request % failsEvery == 0) / 1_000.0,
+            ErrorBudget.Used(minutes, Fraction.Of(1, failsEvery)).Value.ToDouble(),
+            1e-9);
 
     [Fact]
     public void A_number_outside_its_range_is_refused()
@@ -69,6 +69,5 @@ public sealed class ReliabilityTests
         Assert.Throws<ArgumentOutOfRangeException>(() => ComposedAvailability.Parallel(ThreeNines, 1001));
         Assert.Throws<ArgumentOutOfRangeException>(
             () => ComposedAvailability.Sample(.9, 2, needed: 3, 10, new Xoshiro256(1)));
-        Assert.Throws<ArgumentOutOfRangeException>(() => ErrorBudget.CountUsed(1, 0, 1));
     }
 }

@@ -35,7 +35,6 @@ public sealed class RetryTests
         var budget = new RetryBudget(.1m);
 
         Assert.Equal(factor, (double)budget.LoadFactor(attempts).Value, 1e-12);
-        Assert.Equal(factor * 10_000, budget.CallsWhenAllFail(10_000, attempts), 1e-9);
     }
 
     [Fact]

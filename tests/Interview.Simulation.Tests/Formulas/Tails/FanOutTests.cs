@@ -53,22 +53,10 @@ public sealed class FanOutTests
     }
 
     [Fact]
-    public void For_the_slowest_of_a_hundred_calls_to_be_fast_99_times_in_100_one_must_be_9999_times_in_10000()
-    {
-        Assert.Equal(.9999, FanOut.QuantileOfOne(.99, 100).Value, .000005);
-
-        var (random, bound) = (new Xoshiro256(21), FanOut.QuantileOfOne(.9, 20).Value);
-        var within = Enumerable.Range(0, 10_000).Count(_ =>
-            Enumerable.Range(0, 20).Max(_ => random.NextDouble()) <= bound);
-        Near.Exact(.9, new Estimate(within, 10_000));
-    }
-
-    [Fact]
     public void A_number_outside_its_range_is_refused()
     {
         Assert.Throws<ArgumentOutOfRangeException>(() => new FanOut(1.1, 1));
         Assert.Throws<ArgumentOutOfRangeException>(() => new FanOut(.1, 0));
         Assert.Throws<ArgumentOutOfRangeException>(() => new FanOut(.1, 3, 3));
-        Assert.Throws<ArgumentOutOfRangeException>(() => FanOut.QuantileOfOne(2, 1));
     }
 }

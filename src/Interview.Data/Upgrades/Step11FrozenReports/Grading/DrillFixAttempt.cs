@@ -23,9 +23,6 @@ internal sealed record DrillFixAttempt(MockPlace Place, IScenario Scenario, Sett
     public ImmutableArray<Parameter> Changed =>
         [.. Choices.Where(choice => Settings.Text(choice.Name) != Broken.Text(choice.Name))];
 
-    /// <summary>The scenario with the candidate's settings, such as <c>hot-key?k=10</c>.</summary>
-    public string Run => $"{Scenario.Id}?{Settings.Query}";
-
     /// <summary>
     /// Creates an attempt with a drill's original settings, or returns null if none can be changed.
     /// </summary>

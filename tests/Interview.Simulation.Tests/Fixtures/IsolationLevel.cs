@@ -1,4 +1,4 @@
-namespace Interview.Simulation.Histories.Transactions;
+namespace Interview.Simulation.Tests.Fixtures;
 
 /// <summary>Transaction isolation levels, from weakest to strongest for item (non-predicate) operations.</summary>
 /// <remarks>
