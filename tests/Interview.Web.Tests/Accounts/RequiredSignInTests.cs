@@ -1,6 +1,7 @@
 using System.Net;
 using Interview.Web.Tests.Hiring.Assessing;
 using Interview.Web.Tests.Hosting;
+using Interview.Web.Tests.Interviews.Room;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.AspNetCore.StaticAssets;
@@ -75,12 +76,29 @@ public sealed class RequiredSignInTests(RequiredSignInTests.PrivateApp app)
         await host.Register();
         using var room = await host.Submit(
             "/mock/url-shortener", "form[action='/mock/start']", ("partner", "candidate"));
-        var key = await app.Query("SELECT invite_key FROM mock_sessions");
 
-        using var joined = await partner.Submit($"/mock/room/{key}", "main form");
+        using var joined = await partner.Submit(await host.Invitation(room.Target()!), "main form");
 
         Assert.Equal(room.Target(), joined.Target());
         await partner.Page(joined.Target()!);
+    }
+
+    [Fact]
+    public async Task A_partner_without_an_account_gets_the_results_of_the_sizing_sheet()
+    {
+        const string Token = "__RequestVerificationToken";
+        var (host, partner) = (app.CreateClient(), app.CreateClient());
+        await host.Register();
+        using var room = await host.Submit(
+            "/mock/url-shortener", "form[action='/mock/start']", ("partner", "interviewer"));
+        using var joined = await partner.Submit(await host.Invitation(room.Target()!), "main form");
+        var page = await partner.Page(joined.Target()!);
+        var token = page.QuerySelector($"[name={Token}]")!.GetAttribute("value")!;
+
+        using var results = await partner.Post("/mock/calculator/sheet", (Token, token), ("text", "6M / day"));
+
+        Assert.Equal(HttpStatusCode.OK, results.StatusCode);
+        Assert.Equal("""["69/s"]""", await results.Content.ReadAsStringAsync(Cancel));
     }
 
     [Theory]

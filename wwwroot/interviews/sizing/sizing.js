@@ -71,7 +71,7 @@ class SizingSheet extends HTMLElement {
     const kept = text.split("\n").map((line, index) =>
       this.#results[line === earlier[index] ? index : earlier.indexOf(line)] ?? "");
     this.#show(text, kept);
-    calculate(this, "sheet", { text }, (results) => this.#show(text, results ?? []));
+    calculate(this, "sheet", { text }, (results) => this.#show(text, results ?? kept));
   }
 
   #show(text, results) {

@@ -18,7 +18,7 @@ internal sealed class RequireSignInMiddleware(RequestDelegate next, SignInRule r
     ];
 
     /// <summary>Assessments and rooms need these routes, and their guests already have a cookie by then.</summary>
-    private static readonly ImmutableArray<PathString> GuestPaths = ["/drafts", "/pictures"];
+    private static readonly ImmutableArray<PathString> GuestPaths = ["/drafts", "/pictures", "/mock/calculator"];
 
     public Task InvokeAsync(HttpContext context)
     {
