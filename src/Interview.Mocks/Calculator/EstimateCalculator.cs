@@ -40,6 +40,13 @@ public static partial class EstimateCalculator
     private static double? EvaluateFormula(string text, string unit)
     {
         var formula = PeriodAdverb.Replace(text, match => $"per {GetPeriod(match.Value)}");
+
+        // Whoever types "6M a day / 86,400" has already converted days to seconds.
+        if (unit.EndsWith("a second", StringComparison.Ordinal) && DivisionByDaySeconds.IsMatch(formula))
+        {
+            formula = PerDay.Replace(formula, "");
+        }
+
         if (Range.IsMatch(text) || Evaluate(formula) is not { } measure || Evaluate($"1 {unit}") is not { } target)
         {
             return null;
@@ -76,6 +83,14 @@ public static partial class EstimateCalculator
 
     [GeneratedRegex(@"\b(dai|hour|week|month|year)ly\b", Options, Timeout.Infinite)]
     private static partial Regex PeriodAdverb { get; }
+
+    /// <summary>A division by the seconds in a day, which people often round to 100,000.</summary>
+    [GeneratedRegex(
+        @"([/÷]|divided by) ?(86[, ]?400|86\.4k|100[, ]?000|100k|1e5|10\^5)(?![0-9.,])", Options, Timeout.Infinite)]
+    private static partial Regex DivisionByDaySeconds { get; }
+
+    [GeneratedRegex(@" ?(/ ?|\b(per|a|each|every) )day\b", Options, Timeout.Infinite)]
+    private static partial Regex PerDay { get; }
 
     [GeneratedRegex("%|percent", Options, Timeout.Infinite)]
     private static partial Regex Percent { get; }

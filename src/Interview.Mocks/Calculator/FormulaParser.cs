@@ -7,9 +7,9 @@ namespace Interview.Mocks.Calculator;
 /// <remarks>Each method returns null for text that it can't read, such as a formula that's half typed.</remarks>
 /// <param name="names">The values that the formula can use, by name.</param>
 /// <param name="allowsLabels">Whether words after a number may say what it counts.</param>
-/// <param name="attachedB">What the "B" in "5B" means.</param>
+/// <param name="bytesFrom">The position from which the "B" in "5B" means bytes instead of billions.</param>
 internal sealed class FormulaParser(
-    string text, IReadOnlyDictionary<string, Measure> names, bool allowsLabels, Measure attachedB)
+    string text, IReadOnlyDictionary<string, Measure> names, bool allowsLabels, int bytesFrom)
 {
     /// <summary>The longest formula, in characters. It also limits the depth of the recursion.</summary>
     public const int MaxLength = 300;
@@ -27,14 +27,23 @@ internal sealed class FormulaParser(
         }
 
         // "5B" is billions, unless that makes no sense, as in "6M * 500B".
-        var asBillions = new FormulaParser(text, names, allowsLabels, new Measure(1e9)).ReadAll();
+        var asBillions = Read(bytesFrom: text.Length);
         if (IsPlausible(asBillions))
         {
             return asBillions;
         }
 
-        var asBytes = new FormulaParser(text, names, allowsLabels, Measure.Byte).ReadAll();
-        return IsPlausible(asBytes) ? asBytes : asBillions;
+        var asBytes = Read(bytesFrom: 0);
+        if (IsPlausible(asBytes))
+        {
+            return asBytes;
+        }
+
+        // "22B * 500B" has one of each.
+        var asBoth = Read(bytesFrom: FormulaTokens.LastAttachedB.Match(text).Index);
+        return IsPlausible(asBoth) ? asBoth : asBillions;
+
+        Measure? Read(int bytesFrom) => new FormulaParser(text, names, allowsLabels, bytesFrom).ReadAll();
     }
 
     /// <summary>No system does a trillion things a second, has a quadrillion of them, or stores half a byte.</summary>
@@ -130,6 +139,7 @@ internal sealed class FormulaParser(
     /// </summary>
     private Measure ReadSuffixes(Measure number)
     {
+        var attachedB = _position >= bytesFrom ? Measure.Byte : new Measure(1e9);
         var result = Take(FormulaTokens.AttachedB) is null ? number : number.Multiply(attachedB);
         while (ReadWord(FormulaWords.FindMultiplier) is { } multiplier)
         {

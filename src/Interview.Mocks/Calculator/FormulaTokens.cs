@@ -5,12 +5,13 @@ namespace Interview.Mocks.Calculator;
 /// <summary>The tokens of a formula. Each matches only at the position where the search starts.</summary>
 internal static partial class FormulaTokens
 {
-    private const RegexOptions Options = RegexOptions.ExplicitCapture;
+    private const RegexOptions Options = RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase
+        | RegexOptions.CultureInvariant;
 
     /// <summary>Finds only where a number ends. The quiz's reader decides what it's worth.</summary>
     [GeneratedRegex(
         @"\G ?(10[⁰¹²³⁴-⁹⁻]+|([0-9]+ ?)?[¼-¾⅒-⅞]"
-        + @"|(([0-9]{1,3}( [0-9]{3})+(?![0-9])|[0-9]+)([.,_'’][0-9]+)*|\.[0-9]+)([eE][+-]?[0-9]+)?)",
+        + @"|(([0-9]{1,3}( [0-9]{3})+(?![0-9])|[0-9]+)([.,_'’][0-9]+)*|\.[0-9]+)(e[+-]?[0-9]+)?)",
         Options,
         Timeout.Infinite)]
     public static partial Regex Number { get; }
@@ -19,8 +20,12 @@ internal static partial class FormulaTokens
     public static partial Regex Word { get; }
 
     /// <summary>A "B" right after the digits, which may be billions or bytes.</summary>
-    [GeneratedRegex(@"\G(?<=[0-9])[bB](?![\p{L}0-9])", Options, Timeout.Infinite)]
+    [GeneratedRegex(@"\G(?<=[0-9])b(?![\p{L}0-9])", Options, Timeout.Infinite)]
     public static partial Regex AttachedB { get; }
+
+    /// <summary>The last such "B". Unlike the tokens, it's searched for in the whole formula.</summary>
+    [GeneratedRegex(@"(?<=[0-9])b(?![\p{L}0-9])", Options | RegexOptions.RightToLeft, Timeout.Infinite)]
+    public static partial Regex LastAttachedB { get; }
 
     [GeneratedRegex(@"\G \p{L}[\p{L}'’-]*", Options, Timeout.Infinite)]
     public static partial Regex Label { get; }

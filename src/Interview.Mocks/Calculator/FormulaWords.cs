@@ -7,6 +7,9 @@ internal static class FormulaWords
 {
     private const int BitsPerByte = 8;
 
+    private static readonly string[] ArithmeticWords =
+        ["x", "of", "times", "per", "a", "an", "divided", "squared", "cubed", "dozen"];
+
     /// <summary>Finds a unit of time, data, or rate, such as <c>day</c>, <c>GiB</c>, or <c>qps</c>.</summary>
     public static Measure? FindUnit(string word)
     {
@@ -35,7 +38,7 @@ internal static class FormulaWords
     /// <summary>Whether a word only says what's counted, so that ignoring it can't change the value.</summary>
     public static bool IsLabel(string word)
     {
-        if (word is "x" or "of" or "times" or "per" or "a" or "an" or "divided" or "squared" or "cubed" or "dozen")
+        if (ArithmeticWords.Contains(word, StringComparer.OrdinalIgnoreCase))
         {
             return false;
         }
