@@ -11,8 +11,11 @@ public static class SavedText
     {
         try
         {
+            // Some programs pad their exports with zeros.
+            var text = TextFile.Decode(bytes, allowsPadding: true);
+
             // A tool may have added a second byte order mark. The noncharacter U+FFFE can't be normalized.
-            return TextFile.Decode(bytes).TrimStart('\uFEFF').Replace('\uFFFE', '\uFFFD').Normalize();
+            return text.TrimStart('\uFEFF').Replace('\uFFFE', '\uFFFD').Normalize();
         }
         catch (TextEncodingException e)
         {

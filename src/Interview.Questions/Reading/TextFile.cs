@@ -12,15 +12,15 @@ public static class TextFile
         new(encoderShouldEmitUTF8Identifier: true, throwOnInvalidBytes: true);
 
     /// <summary>Decodes UTF-8, or the encoding that a byte order mark names.</summary>
+    /// <param name="allowsPadding">Whether zeros may follow the text. Otherwise, they mean that it's cut off.</param>
     /// <exception cref="TextEncodingException">The file has another encoding, is damaged, or isn't text.</exception>
-    public static string Decode(byte[] bytes)
+    public static string Decode(byte[] bytes, bool allowsPadding = false)
     {
         using var reader = new StreamReader(new MemoryStream(bytes), StrictUtf8);
         string text;
         try
         {
-            // Some programs pad a file with zeros.
-            text = reader.ReadToEnd().TrimEnd('\0');
+            text = allowsPadding ? reader.ReadToEnd().TrimEnd('\0') : reader.ReadToEnd();
         }
         catch (DecoderFallbackException)
         {
