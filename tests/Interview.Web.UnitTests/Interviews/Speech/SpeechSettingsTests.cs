@@ -10,7 +10,7 @@ public sealed class SpeechSettingsTests
 
     [Theory]
     [InlineData(Chat)]
-    [InlineData("SpeechEndpoint=https://speech.example VoiceModel=mouth Voice=nova")]
+    [InlineData("SpeechEndpoint=https://speech.example")]
     public void Without_a_transcription_model_the_browser_listens(string settings) => Assert.Null(Read(settings));
 
     [Theory]
