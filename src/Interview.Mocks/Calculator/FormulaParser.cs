@@ -28,7 +28,8 @@ internal sealed class FormulaParser(
 
         // "5B" is billions, unless that makes no sense, as in "6M * 500B".
         var asBillions = Read(bytesFrom: text.Length);
-        if (IsPlausible(asBillions))
+        var lastB = FormulaTokens.LastAttachedB.Match(text);
+        if (!lastB.Success || IsPlausible(asBillions))
         {
             return asBillions;
         }
@@ -40,7 +41,7 @@ internal sealed class FormulaParser(
         }
 
         // "22B * 500B" has one of each.
-        var asBoth = Read(bytesFrom: FormulaTokens.LastAttachedB.Match(text).Index);
+        var asBoth = Read(bytesFrom: lastB.Index);
         return IsPlausible(asBoth) ? asBoth : asBillions;
 
         Measure? Read(int bytesFrom) => new FormulaParser(text, names, allowsLabels, bytesFrom).ReadAll();
