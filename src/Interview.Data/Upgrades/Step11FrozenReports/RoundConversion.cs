@@ -3,6 +3,7 @@ using Interview.Data.Upgrades.FrozenReports.Grading;
 using Interview.Mocks.Conversation;
 using Interview.Mocks.Reports;
 using Interview.Mocks.Rounds;
+using Interview.Mocks.Solo;
 using Interview.Mocks.Verdicts;
 
 namespace Interview.Data.Upgrades.FrozenReports;
@@ -10,6 +11,9 @@ namespace Interview.Data.Upgrades.FrozenReports;
 /// <summary>What the upgrade adds to one round.</summary>
 internal sealed class RoundConversion
 {
+    /// <summary>Since data format 7, no built-in interviewer has taken over after this remark.</summary>
+    private const string PartnerLeftRemark = "Talk: Your partner's gone.";
+
     public RoundConversion(Round round)
     {
         var session = round.Session;
@@ -59,11 +63,16 @@ internal sealed class RoundConversion
     {
         if (round.Session.IsAlone)
         {
-            return !round.Session.HasSteps;
+            return !round.Session.HasSteps && !CanContinueWithoutPartner(round);
         }
 
         return round.IsLegacy && round.GetLines(OldCueKind.Run).Any();
     }
+
+    private static bool CanContinueWithoutPartner(OldRound round) =>
+        round is { Session.IsEnded: false, HasEarlierRules: false }
+        && round.Session.Events.Any(entry => entry is { Kind: MockEventKind.Remarked, Text: PartnerLeftRemark })
+        && SoloRound.CanContinue(round.Current);
 
     /// <summary>The stored result in the form that Progress and the plan read, or null if it has that form.</summary>
     private static RoundResult? RewriteResult(MockSession session)

@@ -125,6 +125,22 @@ public sealed class FrozenReportTests(App app) : IClassFixture<App>
         Assert.NotNull((await _candidate.Step(room, "end")).QuerySelector(".solo-report"));
     }
 
+    [Fact]
+    public async Task A_mock_whose_partner_left_in_data_format_8_can_still_be_continued()
+    {
+        string[] events =
+        [
+            "Interviewer Started 3", "Interviewer Stage 2", "Interviewer Remarked Talk: Your partner's gone.",
+            "Candidate Said Are you there?",
+        ];
+        var room = await Store(new OldMock("partner left", Shown: []) { Added = events });
+
+        await Upgrade();
+
+        await _candidate.Act(room, "continue");
+        Assert.Equal("Design", (await app.LoadSolo(room)).Current!.Section);
+    }
+
     /// <summary>Compares without white space, which depends on the markup.</summary>
     private static void AssertShows(IHtmlDocument page, params string[] texts)
     {
