@@ -32,7 +32,9 @@ internal sealed class RoomReport(StoredRoom room, MockInterview mock, QuestionBa
         ];
         var report = new FrozenReport(
             mock.Title, GetHeadline(scores), [.. sections.Where(section => !section.Lines.IsEmpty)]);
-        return documents with { Report = report, Stages = scores };
+
+        // An abandoned interview is no result, so downloads and shared rankings leave it out.
+        return documents with { Report = report, Stages = room.Find("Ended") is null ? [] : scores };
     }
 
     private static string FormatDuration(TimeSpan time) => time switch

@@ -23,6 +23,7 @@ public sealed partial class UpgradedRoomTests(UpgradedRoomTests.RoomsApp app)
     private const string Report = $"{Test}/candidates/01a2e6be-9c0d-748c-ba11-e994951db487/report";
     private const string Hosted = "01a2e6bf-0000-7000-8000-000000000001";
     private const string Attached = "01a2e6bf-0000-7000-8000-000000000002";
+    private const string Unfinished = "01a2e6bf-0000-7000-8000-000000000003";
     private const string PrivateNotes = "Ask Sam for a second opinion.";
 
     [Fact]
@@ -45,7 +46,7 @@ public sealed partial class UpgradedRoomTests(UpgradedRoomTests.RoomsApp app)
                 "Design a URL shortener",
                 "Asked about their own answers", "1. Two of three: Partly",
             ],
-            ListTexts(page, "[aria-labelledby=interviews] :is(h3, strong, li, blockquote)").Take(22));
+            ListTexts(page, "[aria-labelledby=interviews] :is(h3, strong, li, blockquote)"));
     }
 
     [Fact]
@@ -121,6 +122,17 @@ public sealed partial class UpgradedRoomTests(UpgradedRoomTests.RoomsApp app)
             table.ReplaceLineEndings("\n").Split('\n')[1..7]);
         Assert.Contains("We practiced before they applied.", file, StringComparison.Ordinal);
         Assert.Contains("Codes have seven characters.", file, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_room_that_never_ended_keeps_its_words_but_is_no_result()
+    {
+        var table = await Download(Curator, $"{Test}/export.csv?table=interviews");
+        var text = await ReadPage(Curator, $"{Report}/interviews/{Unfinished}");
+
+        // Two rooms ended, and the mock has five stages.
+        Assert.Equal(10, table.Split('\n').Count(row => row.Contains("Second Name", StringComparison.Ordinal)));
+        Assert.Contains("My connection is dropping.", text, StringComparison.Ordinal);
     }
 
     [Fact]
