@@ -46,6 +46,13 @@ internal static class DeletedRows
         };
     }
 
+    /// <summary>
+    /// Deletes the mock rooms that teams hosted for deleted candidates. Only an old backup has any, and after a
+    /// rollback, no upgrade would delete them.
+    /// </summary>
+    public static Task DeleteOrphanedRooms(InterviewDb db) => Delete(
+        db.MockSessions.Where(room => room.IsAssessed && !db.CandidateInterviews.Any(row => row.SessionId == room.Id)));
+
     private static async Task<bool> Delete<TRow>(IQueryable<TRow> rows) => await rows.ExecuteDeleteAsync() > 0;
 
     private static async Task<bool> DeleteUser(InterviewDb db, DeletionRow deletion, HashSet<Guid> survivingTeams)
@@ -68,6 +75,8 @@ internal static class DeletedRows
         }
 
         // An old backup is upgraded after this, and a room that a team hosted has to outlive its candidate's account.
+        // The team could never read the earlier versions of its documents.
+        await LearnerMocks.QueryVersions(db, user).ExecuteDeleteAsync();
         await db.MockSessions.Where(row => row.IsAssessed && row.CandidateId == user)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.CandidateId, (Guid?)null));
         if (deletion.Kind == DeletionKind.User)

@@ -148,6 +148,7 @@ internal sealed class RevocationReplay
         List<Revocation> missing = [];
         await TryWriteOrWarn(db, "repeat the deletions", async () => missing = await _deletions.ListMissing(db));
         await Reapply(db, missing);
+        await TryWriteOrWarn(db, "delete former candidates' mock rooms", () => DeletedRows.DeleteOrphanedRooms(db));
 
         if (_deletions.NeedsLog && !await db.HasDataFormat(DeletionLog.DataFormat))
         {
