@@ -3,6 +3,7 @@ using Interview.Data.Mocks;
 using Interview.Data.Model;
 using Interview.Data.Partners;
 using Interview.Data.Sessions;
+using Interview.Data.Teams.Interviews;
 using Interview.Data.Writing;
 using Microsoft.EntityFrameworkCore;
 
@@ -19,6 +20,8 @@ public sealed class LearnerData(
             table => table.Title, table => ReadRows(table, learner), StringComparer.Ordinal);
 
         // The learner wrote these, but they're part of other people's records.
+        tables[LearnerTables.MockVersionsTitle] = tables[LearnerTables.MockVersionsTitle].Concat(
+            Read(db => FrozenVersions.Query(db, learner)).Cast<FrozenVersions>().SelectMany(versions => versions.Rows));
         tables["events as interviewer"] = Read(db => LearnerMocks.ListEventsAsInterviewer(db, learner));
         tables["private notes as interviewer"] = Read(db => LearnerMocks.ListPrivateNotes(db, learner))
             .Concat(Read(db => LearnerMocks.ListFrozenPrivateNotes(db, learner))

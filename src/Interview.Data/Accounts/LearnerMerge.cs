@@ -6,6 +6,7 @@ using Interview.Data.Model;
 using Interview.Data.Partners;
 using Interview.Data.Plans;
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Interviews;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Accounts;
@@ -40,6 +41,7 @@ internal static class LearnerMerge
         await InvitationStore.ReplaceVisitor(db, visitor, account);
         await LearnerMatches.DeleteMatchesBetween(db, visitor, account);
         await LearnerMocks.ReassignInterviewer(db, visitor, account);
+        await FrozenVersions.ReplaceAuthor(db, visitor, account);
         foreach (var table in LearnerTables.All)
         {
             await table.Move(db, visitor, account);

@@ -18,6 +18,8 @@ namespace Interview.Data.Accounts;
 /// </summary>
 internal static class LearnerTables
 {
+    public const string MockVersionsTitle = "earlier notes of mock interviews";
+
     /// <summary>All tables in deletion order: dependent rows come before the rows they reference.</summary>
     public static readonly ImmutableArray<LearnerTable> All =
     [
@@ -85,7 +87,7 @@ internal static class LearnerTables
             row => new { row.OrganizationId, row.Role, row.JoinedAt }),
         // Rows that are private to the partner, or not yet released, are deleted with the interview.
         new LearnerTable<MockPaperRow>("notes of mock interviews", LearnerMocks.QueryDocuments),
-        new LearnerTable<MockVersionRow>("earlier notes of mock interviews", LearnerMocks.QueryVersions),
+        new LearnerTable<MockVersionRow>(MockVersionsTitle, LearnerMocks.QueryVersions),
         new LearnerTable<MockEventRow>("events of mock interviews", LearnerMocks.QueryEvents),
         new LearnerTable<MockSessionRow>(
             "mock interviews",
@@ -163,6 +165,7 @@ internal static class LearnerTables
         await TeamOffboarding.LeaveAll(db, learner, now);
         await LearnerMocks.RemoveParticipant(db, learner);
         await FrozenInterviews.DeletePrivateNotes(db, learner);
+        await FrozenVersions.ReplaceAuthor(db, learner, account: null);
         await LearnerMatches.RemoveLearner(db, learner);
         await DeletionLog.RemoveItems(db, learner);
         await DeleteRows(db, learner);

@@ -56,7 +56,7 @@ public sealed class FrozenInterviews(TeamAuthorizer authorizer, WrittenAnswers w
             select new { Row = row, account.Email }).ToListAsync(cancel);
         return found.ConvertAll(entry =>
         {
-            var result = FrozenResult.Deserialize(entry.Row.FrozenReport!);
+            var result = FrozenResult.Deserialize(entry.Row.FrozenReport!) with { Versions = null };
             if (reviewer is null || entry.Row.CreatedBy != reviewer)
             {
                 result = result with { PrivateNotes = "" };
@@ -71,10 +71,15 @@ public sealed class FrozenInterviews(TeamAuthorizer authorizer, WrittenAnswers w
     {
         foreach (var interview in await Query(db).Where(row => row.CreatedBy == user).ToListAsync())
         {
-            var json = (FrozenResult.Deserialize(interview.FrozenReport!) with { PrivateNotes = "" }).Serialize();
-            await db.LiveInterviews.Where(row => row.Id == interview.Id)
-                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.FrozenReport, json));
+            await Save(db, interview.Id, FrozenResult.Deserialize(interview.FrozenReport!) with { PrivateNotes = "" });
         }
+    }
+
+    internal static Task<int> Save(InterviewDb db, Guid id, FrozenResult result)
+    {
+        var json = result.Serialize();
+        return db.LiveInterviews.Where(row => row.Id == id)
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.FrozenReport, json));
     }
 
     /// <summary>Deletes teams' copies of these mocks. A copy has its mock's ID, and doesn't outlive it.</summary>

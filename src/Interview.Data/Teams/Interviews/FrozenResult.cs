@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using Interview.Mocks.Reports;
 
 namespace Interview.Data.Teams.Interviews;
@@ -7,7 +8,9 @@ namespace Interview.Data.Teams.Interviews;
 /// <summary>What's stored for a frozen interview, as JSON.</summary>
 public sealed record FrozenResult(FrozenReport Report)
 {
-    /// <summary>Each stage's score, or none if the interview never started.</summary>
+    private static readonly JsonSerializerOptions Json = new() { Converters = { new JsonStringEnumConverter() } };
+
+    /// <summary>Each stage's score, or none if the interview never ended.</summary>
     public ImmutableArray<FrozenStageScore> Stages { get; init; } = [];
 
     /// <summary>How well the candidate explained each test answer that they were asked about.</summary>
@@ -31,7 +34,11 @@ public sealed record FrozenResult(FrozenReport Report)
     /// <summary>When it was scheduled to start, if it was.</summary>
     public DateTimeOffset? ScheduledFor { get; init; }
 
-    internal static FrozenResult Deserialize(string json) => JsonSerializer.Deserialize<FrozenResult>(json)!;
+    /// <summary>The earlier versions of the candidate's documents, or null. The team never gets them.</summary>
+    [JsonInclude]
+    internal FrozenVersions? Versions { get; init; }
 
-    internal string Serialize() => JsonSerializer.Serialize(this);
+    internal static FrozenResult Deserialize(string json) => JsonSerializer.Deserialize<FrozenResult>(json, Json)!;
+
+    internal string Serialize() => JsonSerializer.Serialize(this, Json);
 }

@@ -34,12 +34,25 @@ internal sealed partial class Step12CandidateRooms(
             foreach (var link in links)
             {
                 var room = await StoredRoom.Load(db, link, cancel);
-                await Replace(db, room, await Freeze(db, room, bank, cancel), cancel);
+                var result = await Freeze(db, room, bank, cancel);
+                await Replace(db, room, result with { Versions = await LoadVersions(db, room, cancel) }, cancel);
             }
         }
 
-        // A restore repeats the deletions that followed its backup, which leaves those candidates' rooms behind.
+        // A hosted room that has lost its candidate must not turn into a practice mock, which shows its grades.
         await db.MockSessions.Where(row => row.IsAssessed).ExecuteDeleteAsync(cancel);
+    }
+
+    /// <summary>Returns null for an attached mock, which keeps its own versions.</summary>
+    private static async Task<FrozenVersions?> LoadVersions(InterviewDb db, StoredRoom room, CancellationToken cancel)
+    {
+        if (room.Session is not { IsAssessed: true, CandidateId: { } author })
+        {
+            return null;
+        }
+
+        var rows = await db.MockVersions.Where(row => row.SessionId == room.Session.Id).ToListAsync(cancel);
+        return rows.Count == 0 ? null : new FrozenVersions(author, rows);
     }
 
     /// <summary>An attached mock was closed to a member who could no longer review for the team.</summary>

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Interview.Data.Crash;
 using Interview.Data.Model;
 using Interview.Data.Teams;
@@ -17,6 +18,7 @@ namespace Interview.Data.Tests.Teams.Interviews;
 public abstract class FrozenInterviewTests(Database database) : IAsyncLifetime
 {
     private const string PrivateNotes = "Ask Sam.";
+    private const string ErasedNotes = "One big server will do.";
 
     private TestTeam _team = null!;
     private Attempt _attempt = null!;
@@ -95,6 +97,37 @@ public abstract class FrozenInterviewTests(Database database) : IAsyncLifetime
     }
 
     [Theory, InlineData(true), InlineData(false)]
+    public async Task Earlier_versions_of_the_notes_stay_in_their_authors_download_only(bool isHosted)
+    {
+        var room = await StoreRoom(isHosted);
+        var before = await ExportVersions(room.Candidate);
+        Assert.Contains(ErasedNotes, before, StringComparison.Ordinal);
+
+        await Upgrade();
+
+        Assert.Equal(before, await ExportVersions(room.Candidate));
+        Assert.Equal("[]", await ExportVersions(_team.Reviewer));
+        var shown = Assert.Single(await List(_team.Reviewer)).Result.Serialize();
+        Assert.DoesNotContain(ErasedNotes, shown, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Earlier_versions_of_the_notes_follow_their_author_into_an_account_and_are_deleted_with_it()
+    {
+        var room = await StoreRoom(isHosted: true);
+        await Upgrade();
+        var account = await TestTeam.Account(database);
+
+        await database.SignIns.Begin(account, room.Candidate, replaced: null, "Firefox", Cancel);
+        Assert.Contains(ErasedNotes, await ExportVersions(account), StringComparison.Ordinal);
+
+        await database.Data.Delete(account, Cancel);
+        var stored = await FindStoredReport(room);
+        Assert.DoesNotContain(ErasedNotes, stored, StringComparison.Ordinal);
+        Assert.DoesNotContain($"{account}", stored, StringComparison.Ordinal);
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
     public async Task Deleting_the_candidate_deletes_the_interview_but_not_their_own_practice(bool isHosted)
     {
         var room = await StoreRoom(isHosted);
@@ -160,6 +193,9 @@ public abstract class FrozenInterviewTests(Database database) : IAsyncLifetime
     private ValueTask<List<object>> ExportPrivateNotes() =>
         database.Data.Export(_team.Reviewer)["private notes as interviewer"].ToListAsync(Cancel);
 
+    private async Task<string> ExportVersions(Guid learner) => JsonSerializer.Serialize(
+        await database.Data.Export(learner)["earlier notes of mock interviews"].ToListAsync(Cancel));
+
     private async Task<string?> FindStoredReport(Round room)
     {
         await using var db = database.Context();
@@ -187,6 +223,8 @@ public abstract class FrozenInterviewTests(Database database) : IAsyncLifetime
         await room.AddEvent(MockRole.Candidate, MockEventKind.Said, "I'd shard it.");
         await room.AddEvent(MockRole.Interviewer, MockEventKind.Marked, "0.0 met");
         await room.Write(MockRole.Interviewer, MockDocument.Private, PrivateNotes);
+        await room.Write(MockRole.Candidate, MockDocument.Notes, ErasedNotes);
+        await room.Write(MockRole.Candidate, MockDocument.Notes, "Shards.");
         await room.Clock(MockEventKind.Ended);
         await using var db = database.Context();
         await db.MockSessions.Where(row => row.Id == room.Id)
