@@ -12,10 +12,10 @@ public interface IQuestionSource
     IEnumerable<Question> MockQuestions => [];
 
     /// <summary>Every question that <see cref="Find"/> returns.</summary>
-    public IEnumerable<Question> QuestionsWithRetired => Questions;
+    IEnumerable<Question> QuestionsWithRetired => Questions;
 
     /// <summary>The questions that only assessments ask. <see cref="Find"/> never returns one.</summary>
-    public IEnumerable<Question> ReservedQuestions => [];
+    IEnumerable<Question> ReservedQuestions => [];
 
     /// <summary>Returns the current version of a question, or null if it doesn't exist.</summary>
     /// <param name="id">An id such as <c>replication/quorum-overlap</c>.</param>
@@ -29,5 +29,5 @@ public interface IQuestionSource
 
     /// <summary>The text that a round stores when it starts, or null if there is no such mock or exercise.</summary>
     /// <param name="id">The slug of a mock interview, or the id of a coding exercise.</param>
-    public string? CreateSnapshot(string id) => Find(id)?.Source;
+    string? CreateSnapshot(string id) => Find(id)?.Source;
 }

@@ -1,6 +1,5 @@
 using Interview.Cli;
 using Interview.Web.Shared.Configuration;
-using Interview.Web.Site.Hosting;
 
 namespace Interview.Tool;
 

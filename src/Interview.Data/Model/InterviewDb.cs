@@ -136,10 +136,10 @@ public abstract class InterviewDb(DbContextOptions options) : DbContext(options)
     public DbSet<DataProtectionKey> DataProtectionKeys => Set<DataProtectionKey>();
 
     /// <summary>The IDs of the entities whose changes the current transaction has published.</summary>
-    public List<Guid>? PublishedChanges { get; set; }
+    internal List<Guid>? PublishedChanges { get; set; }
 
     /// <summary>The learners whose data the current transaction changes.</summary>
-    public SortedSet<Guid>? ChangedLearners { get; set; }
+    internal SortedSet<Guid>? ChangedLearners { get; set; }
 
     /// <summary>Gives a learner a new revision at the end of the current transaction.</summary>
     /// <remarks>
@@ -209,9 +209,7 @@ public abstract class InterviewDb(DbContextOptions options) : DbContext(options)
     protected override void OnModelCreating(ModelBuilder modelBuilder)
     {
         ConfigureKeys(modelBuilder.Entity<ContentRow>());
-        modelBuilder.Entity<AppliedUpgradeRow>().HasKey(upgrade => upgrade.Step);
-        modelBuilder.Entity<AppliedUpgradeRow>().Property(upgrade => upgrade.Step).ValueGeneratedNever();
-
+        ConfigureKeys(modelBuilder.Entity<AppliedUpgradeRow>());
         modelBuilder.Entity<QuestionRatingRow>().ToTable("QuestionRatings").HasKey(rating => rating.QuestionId);
         ConfigureKeys(modelBuilder.Entity<SessionRow>());
         ConfigureKeys(modelBuilder.Entity<SessionItemRow>());
@@ -235,6 +233,12 @@ public abstract class InterviewDb(DbContextOptions options) : DbContext(options)
         NoticeTable.Configure(modelBuilder);
         SnakeCase.Apply(modelBuilder.Model);
         ConfigureKeys(modelBuilder.Entity<DataProtectionKey>());
+    }
+
+    private static void ConfigureKeys(EntityTypeBuilder<AppliedUpgradeRow> upgrades)
+    {
+        upgrades.HasKey(upgrade => upgrade.Step);
+        upgrades.Property(upgrade => upgrade.Step).ValueGeneratedNever();
     }
 
     /// <summary>

@@ -10,7 +10,7 @@ namespace Interview.Data.Operating;
 
 /// <summary>Shares node and site status through the database. The queries are cheap enough to poll.</summary>
 public sealed class SiteStates(
-    ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, SignIns signIns, TimeProvider time)
+    ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, SignIns signInStore, TimeProvider time)
 {
     /// <summary>How often a node reports, unless it's the only one.</summary>
     public static readonly TimeSpan ReportInterval = TimeSpan.FromSeconds(10);
@@ -20,7 +20,6 @@ public sealed class SiteStates(
 
     private static readonly TimeSpan WebhookIsLateAfter = TimeSpan.FromMinutes(5);
 
-    private readonly SignIns _signIns = signIns;
 
     /// <summary>Reads the current site state.</summary>
     public async Task<SiteState> Read(CancellationToken cancel = default)
@@ -63,7 +62,7 @@ public sealed class SiteStates(
         var signInIds = ImmutableHashSet<Guid>.Empty;
         foreach (var account in operators)
         {
-            var signIns = await _signIns.ListForAccount(account, cancel);
+            var signIns = await signInStore.ListForAccount(account, cancel);
             signInIds = signInIds.Union(signIns.Select(signIn => signIn.Id));
         }
 

@@ -53,7 +53,7 @@ public sealed class Matches(MatchStore store)
             {
                 if (isShort && seat.Match.Kind == MatchOrigin.Now)
                 {
-                    seat.Match.Minutes = TimeSlot.Short;
+                    seat.Match.Minutes = TimeSlot.ShortMinutes;
                 }
 
                 await MatchBooking.Accept(work, seat, designs);

@@ -3,7 +3,6 @@ using System.Security.Cryptography;
 using Interview.Data.Model;
 using Interview.Data.Writing;
 using Interview.Questions;
-using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Sessions;
 

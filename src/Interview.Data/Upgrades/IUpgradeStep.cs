@@ -9,6 +9,7 @@ namespace Interview.Data.Upgrades;
 /// </remarks>
 internal interface IUpgradeStep
 {
+    /// <summary>Converts whatever is still in its old form.</summary>
     /// <param name="db">A context with this release's schema. No other node is upgrading.</param>
     Task Run(InterviewDb db, CancellationToken cancel);
 }

@@ -12,8 +12,8 @@ public static class Sections
 {
     internal const string ModelAnswer = "Model answer";
     public const string Rubric = "Rubric";
-    public const string FollowUps = BodyParts.FollowUpsHeading;
-    public const string RedFlags = BodyParts.RedFlagsHeading;
+    public const string FollowUps = Headings.FollowUps;
+    public const string RedFlags = Headings.RedFlags;
     public const string Why = "Why";
     internal const string CommonAnswer = "Where the common answer errs";
     internal const string Sources = "Sources";

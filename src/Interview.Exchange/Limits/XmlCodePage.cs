@@ -7,7 +7,10 @@ namespace Interview.Exchange.Limits;
 /// <summary>Checks a code page that an XML file declares, such as windows-1252 or Shift JIS.</summary>
 internal static class XmlCodePage
 {
-    static XmlCodePage() => Encoding.RegisterProvider(CodePagesEncodingProvider.Instance);
+    static XmlCodePage()
+    {
+        Encoding.RegisterProvider(CodePagesEncodingProvider.Instance);
+    }
 
     /// <summary>Returns the declared code page, or null for Unicode and for a name that we don't know.</summary>
     public static Encoding? Find(byte[] bytes)

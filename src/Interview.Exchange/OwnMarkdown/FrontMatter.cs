@@ -4,9 +4,11 @@ using YamlDotNet.Core.Events;
 namespace Interview.Exchange.OwnMarkdown;
 
 /// <summary>Edits single values of YAML front matter, and leaves all other lines as they were written.</summary>
-public sealed class FrontMatter(List<string> lines)
+public sealed class FrontMatter(IEnumerable<string> lines)
 {
     private const string Fence = "---";
+
+    private readonly List<string> _lines = [.. lines];
 
     /// <summary>Splits a text. If it has no front matter, all of it is the body.</summary>
     public static (FrontMatter? Keys, string Body) Split(string text)
@@ -18,7 +20,7 @@ public sealed class FrontMatter(List<string> lines)
             return (null, string.Join('\n', all));
         }
 
-        return (new FrontMatter([.. all[1..end]]), string.Join('\n', all[(end + 1)..]));
+        return (new FrontMatter(all[1..end]), string.Join('\n', all[(end + 1)..]));
     }
 
     /// <summary>Gets a value, or an empty string. Invalid YAML, such as <c>Kafka: lag</c>, is read as text.</summary>
@@ -43,16 +45,16 @@ public sealed class FrontMatter(List<string> lines)
         }
 
         var (start, count) = Locate(key);
-        lines.RemoveRange(start, count);
+        _lines.RemoveRange(start, count);
         if (value.Length > 0)
         {
-            lines.Insert(start, $"{key}: {Quote(value)}");
+            _lines.Insert(start, $"{key}: {Quote(value)}");
         }
     }
 
-    public FrontMatter Clone() => new([.. lines]);
+    public FrontMatter Clone() => new(_lines);
 
-    public override string ToString() => $"{Fence}\n{string.Join('\n', lines)}\n{Fence}\n";
+    public override string ToString() => $"{Fence}\n{string.Join('\n', _lines)}\n{Fence}\n";
 
     private static string Quote(string value)
     {
@@ -82,19 +84,19 @@ public sealed class FrontMatter(List<string> lines)
     private string? FindRawValue(string key)
     {
         var (start, count) = Locate(key);
-        return count == 0 ? null : string.Join('\n', lines.GetRange(start, count))[(key.Length + 1)..];
+        return count == 0 ? null : string.Join('\n', _lines.GetRange(start, count))[(key.Length + 1)..];
     }
 
     /// <summary>Finds a key's line and its continuation lines. A missing key belongs at the end.</summary>
     private (int Start, int Count) Locate(string key)
     {
-        var start = lines.FindIndex(line => line.StartsWith($"{key}:", StringComparison.Ordinal));
+        var start = _lines.FindIndex(line => line.StartsWith($"{key}:", StringComparison.Ordinal));
         if (start < 0)
         {
-            return (lines.Count, 0);
+            return (_lines.Count, 0);
         }
 
-        var continuationCount = lines.Skip(start + 1).TakeWhile(line => line is "" or [' ', ..]).Count();
+        var continuationCount = _lines.Skip(start + 1).TakeWhile(line => line is "" or [' ', ..]).Count();
         return (start, 1 + continuationCount);
     }
 }

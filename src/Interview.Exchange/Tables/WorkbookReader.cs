@@ -14,7 +14,7 @@ public static class WorkbookReader
     public static bool HasSignature(byte[] bytes) => bytes is [(byte)'P', (byte)'K', 3, 4, ..] || IsCompoundFile(bytes);
 
     /// <summary>The worksheets that have content. A hidden one has only its name.</summary>
-    public static List<Table> Read(byte[] bytes)
+    public static IReadOnlyList<Table> Read(byte[] bytes)
     {
         if (IsCompoundFile(bytes))
         {

@@ -117,7 +117,7 @@ public sealed class ModelClient : IDisposable
 
                 return response;
             }
-            catch (ChatException rejection) when (options.FindFallback(request, rejection.Error) is { } fallback)
+            catch (ChatException rejection) when (options.FindFallback(rejection.Error) is { } fallback)
             {
                 options = fallback.Options;
                 hasGuessed |= fallback.IsGuess;

@@ -23,7 +23,7 @@ internal sealed record RequestOptions(string? ReasoningEffort)
     };
 
     /// <summary>The options to try after an error, and whether they're a guess. Null if none could help.</summary>
-    public (RequestOptions Options, bool IsGuess)? FindFallback(ChatRequest request, ChatError? error)
+    public (RequestOptions Options, bool IsGuess)? FindFallback(ChatError? error)
     {
         if (error is not { IsInvalidRequest: true })
         {

@@ -60,7 +60,7 @@ public sealed record FixChoice(int Drill, FixOption? Option, string OriginalRun)
     }
 
     /// <summary>Lists the choices in order. Only the first one counts.</summary>
-    public static List<FixChoice> ListForDrill(Round round, int drill) =>
+    public static IReadOnlyList<FixChoice> ListForDrill(Round round, int drill) =>
     [
         .. round.Session.Events.Select(mockEvent => Parse(round.Script, mockEvent))
             .OfType<FixChoice>()

@@ -19,7 +19,7 @@ public sealed record FixOptions(MockPlace Place, ImmutableArray<string> Labels, 
         }
 
         var place = new MockPlace(round.LastStage, cue.Number);
-        var tried = FixChoice.ListForDrill(round, cue.Number).ConvertAll(choice => choice.Text);
+        var tried = FixChoice.ListForDrill(round, cue.Number).Select(choice => choice.Text).ToList();
         var untried = drill.Options.Select(fix => fix.Text).Except(tried, StringComparer.Ordinal);
         var labels = Shuffle(round.Session.Id, untried);
         if (labels.IsEmpty || !round.Session.Has(MockEventKind.Answered, place))

@@ -34,7 +34,7 @@ internal sealed partial class BoxReader(MockWorkload workload, Whiteboard board)
     private static (BoxKind, string) GetFleet(DesignBox box) => (box.Kind, Numbering.Replace(box.Name, "#"));
 
     /// <summary>A replica is part of its primary, and a numbered box is part of the first of its fleet.</summary>
-    private string? FindOwner(DesignBox box, List<DesignBox> boxes, ILookup<(BoxKind, string), DesignBox> fleets)
+    private string? FindOwner(DesignBox box, IReadOnlyList<DesignBox> boxes, ILookup<(BoxKind, string), DesignBox> fleets)
     {
         var owner = fleets[GetFleet(box)].FirstOrDefault(box);
         if (_kinds[owner.Id] == BoardNodeKind.Replica)
@@ -49,11 +49,11 @@ internal sealed partial class BoxReader(MockWorkload workload, Whiteboard board)
     }
 
     /// <summary>Whether neither a database's label nor a note says if it's one server or sharded.</summary>
-    public bool IsUnstated(DesignBox box, List<DesignBox> boxes) => box is { Kind: BoxKind.Database, SameAs: null }
+    public bool IsUnstated(DesignBox box, IReadOnlyList<DesignBox> boxes) => box is { Kind: BoxKind.Database, SameAs: null }
         && ReadIsSingle(box, board.Boxes.First(label => label.Id == box.Id), boxes) is null;
 
     /// <summary>Until it's asked about, a plain "Database" stands for one server only in a small drawing.</summary>
-    private bool IsSingle(DesignBox box, BoardLabel label, List<DesignBox> boxes)
+    private bool IsSingle(DesignBox box, BoardLabel label, IReadOnlyList<DesignBox> boxes)
     {
         var isSmallDrawing = boxes.Count(other => other.HasMachines) <= MaxBoxesInSmallDrawing;
         return box.Kind == BoxKind.Database
@@ -61,7 +61,7 @@ internal sealed partial class BoxReader(MockWorkload workload, Whiteboard board)
     }
 
     /// <summary>"MySQL cluster" stands for many servers. Null if nothing says, or if both are said.</summary>
-    private bool? ReadIsSingle(DesignBox box, BoardLabel label, List<DesignBox> boxes)
+    private bool? ReadIsSingle(DesignBox box, BoardLabel label, IReadOnlyList<DesignBox> boxes)
     {
         // Among several databases, a note's "not sharded" may be about another.
         var isOnly = boxes.Count(other => other is { Kind: BoxKind.Database, SameAs: null }) == 1;
@@ -74,7 +74,7 @@ internal sealed partial class BoxReader(MockWorkload workload, Whiteboard board)
         var saysSingle = notes.Exists(SingleWords.IsMatch);
         var saysMany = ClusterWords.IsMatch(SingleWords.Replace(label.Name, ""))
             || notes.Exists(note => SingleWords.Replace(note, "").Contains("shard", IgnoreCase))
-            || (Numbering.IsMatch(box.Name) && boxes.Exists(other => other.SameAs == box.Id));
+            || (Numbering.IsMatch(box.Name) && boxes.Any(other => other.SameAs == box.Id));
         if (saysSingle != saysMany)
         {
             return saysSingle;

@@ -131,7 +131,7 @@ internal sealed class DesignFrame(DesignModel model, Conditions conditions, Desi
     private IEnumerable<int[]> ListFailingArrows(List<DesignBox> boxes) =>
         from fault in _findings.Where(finding => finding.IsFault).Take(1)
         from path in model.Paths
-        let stepsToFault = path.Stops.FindIndex(box => box == fault.Box)
+        let stepsToFault = path.Stops.ToList().FindIndex(box => box == fault.Box)
         from step in path.Stops.Zip(path.Stops.Skip(1)).Take(stepsToFault)
         select new[] { boxes.IndexOf(step.First), boxes.IndexOf(step.Second) };
 

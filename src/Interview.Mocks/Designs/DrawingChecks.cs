@@ -30,7 +30,7 @@ public static class DrawingChecks
         var tempting = mock.Workload!.Tempting!;
         var answer = tempting.Choice ?? mock.Workload.Worked.Choice ?? MockWorkload.FifoAnswer;
         var wrong = Run(bank, mock, BoardWriter.Write(tempting.Drawing, answer));
-        if (!wrong.Flows.Exists(result => result.Fault?.Rule == tempting.Rule && result.Path!.Flow.Id == tempting.Flow))
+        if (!wrong.Flows.Any(result => result.Fault?.Rule == tempting.Rule && result.Path!.Flow.Id == tempting.Flow))
         {
             yield return $"The tempting drawing's flow \"{tempting.Flow}\" doesn't fail the rule {tempting.Rule}. "
                 + wrong.Summary;

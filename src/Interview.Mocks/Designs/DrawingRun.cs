@@ -25,9 +25,9 @@ public sealed class DrawingRun
         Model = drawn.Route(_doubtful.Concat(drawn.Undrawn).ToDictionary(flow => flow, DesignBox? (_) => null));
         Flows = obstacle is null ? [.. Model.Paths.Select(path => Judge(path) with { Path = path })] : [];
         Main = obstacle
-            ?? Flows.Find(flow => flow.Fault?.Rule == drawn.Workload.Tempting?.Rule && flow.Fault is not null)
-            ?? Flows.FindLast(flow => flow.Outcome == DrawingOutcome.Fails)
-            ?? Flows.Find(flow => flow is { Outcome: DrawingOutcome.Unread, IsUntested: false })
+            ?? Flows.FirstOrDefault(flow => flow.Fault?.Rule == drawn.Workload.Tempting?.Rule && flow.Fault is not null)
+            ?? Flows.LastOrDefault(flow => flow.Outcome == DrawingOutcome.Fails)
+            ?? Flows.FirstOrDefault(flow => flow is { Outcome: DrawingOutcome.Unread, IsUntested: false })
             ?? Flows.Where(flow => !flow.IsUntested).MaxBy(flow => (flow.IsClose, flow.Path!.Flow.Rate))
             ?? Flows[0];
     }
@@ -37,7 +37,7 @@ public sealed class DrawingRun
     public DesignModel Model { get; }
 
     /// <summary>The result of each request. Empty if the drawing can't run at all.</summary>
-    public List<FlowResult> Flows { get; }
+    public IReadOnlyList<FlowResult> Flows { get; }
 
     /// <summary>The result that decides the outcome.</summary>
     public FlowResult Main { get; }
@@ -86,10 +86,10 @@ public sealed class DrawingRun
     /// <summary>Finds the fault that a flow causes. An overload is blamed on the flow with most of the load.</summary>
     private static DesignFinding? FindFault(DesignModel model, RoutedFlow path)
     {
-        var passesCdn = path.Stops.Exists(box => box.Kind == BoxKind.Cdn || BoxReader.MentionsCdn(box.Name));
+        var passesCdn = path.Stops.Any(box => box.Kind == BoxKind.Cdn || BoxReader.MentionsCdn(box.Name));
         if (RoutedFlow.NeedsCdn(path.Flow) && !passesCdn)
         {
-            var sender = path.Stops.FindLast(box => box.Kind == BoxKind.Service) ?? path.Home;
+            var sender = path.Stops.LastOrDefault(box => box.Kind == BoxKind.Service) ?? path.Home;
             return new DesignFinding(DesignRule.Bandwidth, sender, path.Flow);
         }
 
@@ -196,7 +196,7 @@ public sealed class DrawingRun
             return result with { AsksForHome = flow.Updates is null };
         }
 
-        if (flow.Backlog is { } backlog && !path.Stops.Exists(box => box.Kind == BoxKind.Queue))
+        if (flow.Backlog is { } backlog && !path.Stops.Any(box => box.Kind == BoxKind.Queue))
         {
             return FlowResult.Untested(
                 $"Where does {backlog.Name} wait?",

@@ -21,7 +21,7 @@ public sealed partial class DrawnDesign
         Board = board;
         var reader = new BoxReader(workload, board);
         BoxesAsRead = reader.Read();
-        Unstated = BoxesAsRead.FindAll(box => reader.IsUnstated(box, BoxesAsRead));
+        Unstated = BoxesAsRead.Where(box => reader.IsUnstated(box, BoxesAsRead)).ToList();
         Answer = workload.Answers.FirstOrDefault(option => option.Id == GetField(DrawingFields.Answer))?.Id;
         if (workload.AsksAboutOrder)
         {
@@ -29,7 +29,7 @@ public sealed partial class DrawnDesign
         }
 
         var isFifo = ReadIsFifo();
-        var boxes = BoxesAsRead.ConvertAll(box => Correct(box) with { IsFifo = isFifo });
+        var boxes = BoxesAsRead.Select(box => Correct(box) with { IsFifo = isFifo }).ToList();
         var owners = boxes.ToDictionary(box => box.Id, box => box.SameAs ?? box.Id, StringComparer.Ordinal);
         var arrows = board.Arrows.Select(arrow => (From: owners[arrow.From.Id], To: owners[arrow.To.Id]));
         _unrouted = workload.Worked with
@@ -46,10 +46,10 @@ public sealed partial class DrawnDesign
     public Whiteboard Board { get; }
 
     /// <summary>The boxes before any correction.</summary>
-    public List<DesignBox> BoxesAsRead { get; }
+    public IReadOnlyList<DesignBox> BoxesAsRead { get; }
 
     /// <summary>The databases of which the drawing doesn't say whether they're sharded.</summary>
-    public List<DesignBox> Unstated { get; }
+    public IReadOnlyList<DesignBox> Unstated { get; }
 
     /// <summary>Whether a queue's label says first in, first out, although the answer says otherwise.</summary>
     public bool ContradictsOrder => Answer == MockWorkload.LanesAnswer && ReadOrder() == MockWorkload.FifoAnswer;
@@ -65,7 +65,7 @@ public sealed partial class DrawnDesign
     public DesignModel Model => field ??= Route(_unrouted with { Boxes = [.. _unrouted.Boxes.Select(Resize)] }, []);
 
     /// <summary>The requests that only our guess would put on a path.</summary>
-    public List<Flow> Undrawn => field ??= [.. Model.Paths.Where(path => !IsDrawn(path)).Select(path => path.Flow)];
+    public IReadOnlyList<Flow> Undrawn => field ??= [.. Model.Paths.Where(path => !IsDrawn(path)).Select(path => path.Flow)];
 
     /// <summary>Parses a number of shards or copies. Anything else, including 0, leaves the count open.</summary>
     internal static int? ParseCount(string? text) =>
@@ -85,7 +85,7 @@ public sealed partial class DrawnDesign
     /// <summary>The home that the user chose. A flow that updates another's rows has none of its own.</summary>
     public DesignBox? FindChosenHome(Flow flow) =>
         flow.Updates is null && GetField(DrawingFields.GetHomeField(flow)) is { } value
-            ? BoxesAsRead.Find(box => value.StartsWith(box.Id, StringComparison.Ordinal)
+            ? BoxesAsRead.FirstOrDefault(box => value.StartsWith(box.Id, StringComparison.Ordinal)
                 && DrawingFields.FormatHome(box) == value)
             : null;
 
@@ -135,7 +135,7 @@ public sealed partial class DrawnDesign
     }
 
     /// <summary>A task's first request is on any board, so a client that's named for it says nothing more.</summary>
-    private bool HasOwnPart(RoutedFlow path) => FindChosenHome(path.Flow) is not null || path.Stops.Exists(box =>
+    private bool HasOwnPart(RoutedFlow path) => FindChosenHome(path.Flow) is not null || path.Stops.Any(box =>
         box.Kind switch
         {
             BoxKind.Client when Workload.Hints[Flows.First()].IsOnPath(box.Name) => false,
@@ -156,9 +156,9 @@ public sealed partial class DrawnDesign
             : ListGuesses(flow).Find(box => box.Kind != BoxKind.Other)?.Id;
     }
 
-    private static DesignBox ApplyDrawnSize(DesignBox box, List<DesignBox> boxes)
+    private static DesignBox ApplyDrawnSize(DesignBox box, IReadOnlyList<DesignBox> boxes)
     {
-        var hasReplicas = boxes.Exists(other =>
+        var hasReplicas = boxes.Any(other =>
             other.SameAs == box.Id || other.Name.Contains("replica", StringComparison.OrdinalIgnoreCase));
         return box.IsSingleServer ? box with { Shards = 1, Copies = hasReplicas ? null : 1 } : box;
     }
@@ -183,7 +183,7 @@ public sealed partial class DrawnDesign
     }
 
     private List<DesignBox> ListQueues() =>
-        BoxesAsRead.FindAll(box => box.Kind == BoxKind.Queue && !PathFinder.IsAuxiliary(box));
+        BoxesAsRead.Where(box => box.Kind == BoxKind.Queue && !PathFinder.IsAuxiliary(box)).ToList();
 
     private string? ReadOrder() => ListQueues() switch
     {

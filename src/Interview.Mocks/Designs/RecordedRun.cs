@@ -21,7 +21,7 @@ public sealed record RecordedRun(string Result, string Unjudged)
         return new(parts[0], parts.ElementAtOrDefault(1) ?? "");
     }
 
-    public static List<RecordedRun> List(Round round) =>
+    public static IReadOnlyList<RecordedRun> List(Round round) =>
         [.. round.GetLines(CueKind.DesignRun).Select(line => Parse(line.Event.Text)).Where(run => run.Result != "")];
 
     /// <summary>Whether the last run was of the drawing as it is now. Moving a box isn't a change.</summary>

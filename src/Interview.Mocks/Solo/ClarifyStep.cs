@@ -21,7 +21,7 @@ public sealed class ClarifyStep(SoloRound solo)
     public IEnumerable<Intent> Offers => FindAll(Questions.LastOrDefault()?.Offered ?? []);
 
     /// <summary>The facts that change the design: one for each point of the rubric that a question meets.</summary>
-    public List<Intent> KeyFacts
+    public IReadOnlyList<Intent> KeyFacts
     {
         get
         {
@@ -34,7 +34,7 @@ public sealed class ClarifyStep(SoloRound solo)
         }
     }
 
-    public List<Intent> Missed => [.. KeyFacts.Except(Found)];
+    public IReadOnlyList<Intent> Missed => [.. KeyFacts.Except(Found)];
 
     /// <summary>What the later steps show: the facts that were found, and the key facts in any case.</summary>
     public IEnumerable<Requirement> Requirements => ToRequirements(KeyFacts.Concat(Found));

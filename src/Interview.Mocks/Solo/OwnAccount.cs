@@ -5,7 +5,7 @@ public sealed class OwnAccount(SoloRound solo)
 {
     private const int MaxWeakest = 3;
 
-    public List<(StepState State, SpokenStep Spoken)> Questions { get; } =
+    public IReadOnlyList<(StepState State, SpokenStep Spoken)> Questions { get; } =
     [
         .. from state in solo.Steps
            where state.Step.IsSpoken

@@ -86,7 +86,7 @@ public sealed class SoloRound
         new(MockRole.Candidate, MockEventKind.Step, EventJson.Write(stepEvent));
 
     /// <summary>Starts a redo of an ended round. An unfinished one continues where it was left.</summary>
-    public List<NewMockEvent> StartRedo(bool isFromToday)
+    public IReadOnlyList<NewMockEvent> StartRedo(bool isFromToday)
     {
         // Today's item mustn't open a longer redo, and the report's button mustn't open a shorter one.
         var isRunning = Current is not null && Redo?.IsFromToday == isFromToday;

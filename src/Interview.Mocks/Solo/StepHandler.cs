@@ -19,7 +19,7 @@ public sealed class StepHandler(SoloRound solo, StepCommand command)
     public int? UnreadableEstimate { get; private set; }
 
     /// <summary>Returns the events to store, which are none if the command is refused.</summary>
-    public List<NewMockEvent> Handle()
+    public IReadOnlyList<NewMockEvent> Handle()
     {
         if (command.Action == StepAction.Redo && solo.Round.Session.IsEnded)
         {

@@ -19,7 +19,8 @@ public sealed record Whiteboard(
     private static readonly Whiteboard Blank = new([], [], []);
 
     /// <summary>The answer, corrections, and sizes for a run, such as <c>kind.b1</c>.</summary>
-    public Dictionary<string, string?> Confirmations { get; init; } = [];
+    public IReadOnlyDictionary<string, string?> Confirmations { get; init; } =
+        ImmutableDictionary<string, string?>.Empty;
 
     /// <summary>The bounding area of the board's content, or null if it's empty.</summary>
     public BoardArea? Area

@@ -45,7 +45,7 @@ public sealed record AnswerTab(string Label, bool IsCorrect)
 
     /// <summary>Lists a question's tabs in the file's order, or none if nothing can show its answer.</summary>
     /// <param name="tries">The learner's canonical responses.</param>
-    public static List<AnswerTab> ListAll(Question question, List<string> tries)
+    public static IReadOnlyList<AnswerTab> ListAll(Question question, IReadOnlyList<string> tries)
     {
         if (KeyProof.IsRefuted(question))
         {
@@ -72,7 +72,7 @@ public sealed record AnswerTab(string Label, bool IsCorrect)
     }
 
     private static AnswerTab CreateForOption(
-        Question question, ImmutableArray<OptionRun> runs, int index, List<string> tries)
+        Question question, ImmutableArray<OptionRun> runs, int index, IReadOnlyList<string> tries)
     {
         var run = runs[index];
         var option = (question as ChoiceQuestion)?.Options[index];
@@ -89,7 +89,7 @@ public sealed record AnswerTab(string Label, bool IsCorrect)
             Text = option?.Text ?? question.Describe(pick),
             Grade = grade,
             WidgetKey = firstIndexWithSameResult.ToString(CultureInfo.InvariantCulture),
-            Try = tries.FindLastIndex(response => response.Split(',').Contains(pick, StringComparer.Ordinal)),
+            Try = tries.ToList().FindLastIndex(response => response.Split(',').Contains(pick, StringComparer.Ordinal)),
         };
     }
 
@@ -102,7 +102,7 @@ public sealed record AnswerTab(string Label, bool IsCorrect)
     private static bool IsPlainPrediction(OptionRun run) =>
         run.Role == OptionRole.Prediction && !run.Cases.IsEmpty && run.WhatIf is null;
 
-    private static List<AnswerTab> ListForSettings(Question question, string correct, List<string> tries)
+    private static List<AnswerTab> ListForSettings(Question question, string correct, IReadOnlyList<string> tries)
     {
         var tabs = tries.Select((response, index) => CreateForSettings(question, response, index)).ToList();
         if (!tabs.Exists(tab => tab.IsCorrect || tab.Response == ClaimQuestion.Holds))

@@ -11,11 +11,11 @@ internal static class RaftLogSceneBuilder
 {
     public const string Legend = "Each entry shows its term. A frame means that the server knows it's committed.";
 
-    public static StageScene Build(List<RaftSnapshot> snapshots)
+    public static StageScene Build(IReadOnlyList<RaftSnapshot> snapshots)
     {
         var nodes = snapshots[0].Servers.Select((_, server) => new StageNode(RaftSteps.GetName(server), Role: ""));
         var steps = snapshots.Prepend(snapshots[0]).Zip(snapshots, ListActions).ToList();
-        var captions = snapshots.ConvertAll(snapshot => snapshot.Caption);
+        var captions = snapshots.Select(snapshot => snapshot.Caption).ToList();
 
         // The start needs no column if the next one shows the same logs.
         if (snapshots is [var start, var next, ..] && next.Down.IsEmpty && HaveSameLogs(start, next))

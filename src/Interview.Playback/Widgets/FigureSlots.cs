@@ -18,7 +18,7 @@ public static class FigureSlots
         where IsValid(slot.Value)
         select new KeyValuePair<string, string?>(ScenarioLink.SlotPrefix + slot.Key, slot.Value));
 
-    public static Dictionary<string, string> Parse(string? query) => UrlQuery.Parse(query)
+    public static IReadOnlyDictionary<string, string> Parse(string? query) => UrlQuery.Parse(query)
         .Where(values => ScenarioLink.IsSlot(values.Key))
         .ToDictionary(values => values.Key[ScenarioLink.SlotPrefix.Length..], Enumerable.First, StringComparer.Ordinal);
 

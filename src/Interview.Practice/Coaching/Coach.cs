@@ -99,7 +99,7 @@ public sealed class CoachedDay(DayList list, Countdown countdown, StudyProgress 
     public Outlook Outlook => field ??= Outlook.Forecast(RemainingList, progress.Copy(), countdown);
 
     /// <summary>The next few days, which are much cheaper to compute.</summary>
-    public List<DayList> Preview => field ??= [.. SimulateNextDays().Take(Outlook.PreviewDays)];
+    public IReadOnlyList<DayList> Preview => field ??= [.. SimulateNextDays().Take(Outlook.PreviewDays)];
 
     /// <summary>The learner's progress, including today.</summary>
     public StudyProgress Progress => progress;

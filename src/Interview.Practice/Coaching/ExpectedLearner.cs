@@ -54,7 +54,7 @@ internal sealed class ExpectedLearner(StudyProgress progress)
     /// <summary>An exam's draw is unknown. It gets the started topics, so that the others keep their lessons.</summary>
     private IEnumerable<string> ListExamTopics()
     {
-        var started = progress.ExamTopics.FindAll(progress.HasStarted);
+        var started = progress.ExamTopics.Where(progress.HasStarted).ToList();
         return (started.Count > 0 ? started : progress.ExamTopics).Take(ExamForecast.ExamLength);
     }
 }

@@ -49,7 +49,7 @@ public sealed class StudyProgress(Syllabus syllabus, Goal goal)
     public IEnumerable<SyllabusTopic> Topics => syllabus.Topics.Where(topic => !IsExcluded(topic.Slug));
 
     /// <summary>The slugs of the topics that exams ask about: the round's, or all if it has none.</summary>
-    public List<string> ExamTopics
+    public IReadOnlyList<string> ExamTopics
     {
         get
         {

@@ -4,7 +4,7 @@ namespace Interview.Practice.Coaching;
 public static class TeachingOrder
 {
     /// <summary>Topics of equal priority keep their order. In a cycle, one prerequisite is ignored.</summary>
-    public static List<SyllabusTopic> Sort(IReadOnlyList<SyllabusTopic> topics)
+    public static IReadOnlyList<SyllabusTopic> Sort(IReadOnlyList<SyllabusTopic> topics)
     {
         var unvisited = topics.ToDictionary(topic => topic.Slug, StringComparer.Ordinal);
         var sorted = new List<SyllabusTopic>();

@@ -9,8 +9,8 @@ namespace Interview.Practice.Partners;
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct TimeSlot(DateTimeOffset Start, int Rounds, int Minutes)
 {
-    internal const int Long = 45;
-    public const int Short = 25;
+    internal const int LongMinutes = 45;
+    public const int ShortMinutes = 25;
 
     /// <summary>The minutes after each round, for the feedback.</summary>
     internal const int Break = 5;
@@ -29,8 +29,8 @@ public readonly record struct TimeSlot(DateTimeOffset Start, int Rounds, int Min
     internal static TimeSlot? Within(Period free, int rounds) => free.Length.TotalHours switch
     {
         < 1 => null,
-        < 2 when rounds == 2 => new TimeSlot(free.Start, rounds, Short),
-        _ => new TimeSlot(free.Start, rounds, Long),
+        < 2 when rounds == 2 => new TimeSlot(free.Start, rounds, ShortMinutes),
+        _ => new TimeSlot(free.Start, rounds, LongMinutes),
     };
 
     /// <summary>Returns the minutes per round for a late start with a fixed end, or null if too few.</summary>

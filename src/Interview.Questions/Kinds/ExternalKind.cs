@@ -22,7 +22,7 @@ internal sealed class ExternalKind(string name) : FreeResponseKind<Question>
     /// <summary>It may stand for a question of any kind, so it gets the lowest threshold.</summary>
     public override double MinCorrectScore => 0.8;
 
-    public override Question? Read(QuestionFile file) => null;
+    internal override Question? Read(QuestionFile file) => null;
 
     protected override int EstimateMinutes(Question question) => 2;
 

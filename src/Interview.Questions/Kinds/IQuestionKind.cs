@@ -35,7 +35,7 @@ public interface IQuestionKind
     double MinCorrectScore { get; }
 
     /// <summary>Creates the question, or returns null if it can't. The result is discarded on any error.</summary>
-    Question? Read(QuestionFile file);
+    internal Question? Read(QuestionFile file);
 
     /// <summary>Whether a file can omit one of the kind's sections.</summary>
     bool IsOptional(string section);

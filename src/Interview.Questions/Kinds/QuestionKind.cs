@@ -24,7 +24,9 @@ public abstract class QuestionKind<TQuestion> : IQuestionKind
 
     public virtual double MinCorrectScore => 1;
 
-    public abstract Question? Read(QuestionFile file);
+    internal abstract Question? Read(QuestionFile file);
+
+    Question? IQuestionKind.Read(QuestionFile file) => Read(file);
 
     public virtual bool IsOptional(string section) => false;
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Text.RegularExpressions;
 using Interview.Questions.Kinds;
 using Interview.Questions.Rendering;
 using Markdig.Syntax;
@@ -12,18 +11,14 @@ namespace Interview.Questions.Reading;
 /// <param name="Why">The blocks under "Why".</param>
 /// <param name="CommonAnswer">The blocks under "Where the common answer errs".</param>
 /// <param name="Own">The kind-specific sections, keyed by heading.</param>
-public sealed partial record BodyParts(
+internal sealed record BodyParts(
     int FirstLine,
     List<Block> Prompt,
     List<Block> Why,
     List<Block> CommonAnswer,
     ImmutableSortedDictionary<string, List<Block>> Own)
 {
-    public const string FollowUpsHeading = "Follow-ups";
-    public const string RedFlagsHeading = "Red flags";
-
     private const string WhyHeading = "Why";
-    private const string CommonAnswerHeading = "Where the common answer errs";
     private const string HintsHeading = "Hints";
 
     /// <summary>The blocks under "Hints".</summary>
@@ -32,17 +27,6 @@ public sealed partial record BodyParts(
     public List<Block> FollowUps { get; } = [];
 
     public List<Block> RedFlags { get; } = [];
-
-    /// <summary>
-    /// Matches the headings of sections, and near misses. Those are errors, because as part of the prompt they would
-    /// show the answer to candidates.
-    /// </summary>
-    [GeneratedRegex(
-        @"^((\w+ )?(answer|solution|explanation|rubric|hint|red flag)s?( key)?|follow.?ups?( questions)?|why"
-            + $"|what to look for|{CommonAnswerHeading}):?$",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture,
-        matchTimeoutMilliseconds: 1000)]
-    public static partial Regex SectionName { get; }
 
     /// <summary>Splits a body into sections, and reports missing, empty, duplicate, or unknown ones.</summary>
     /// <param name="kind">The kind that defines the additional sections, or null if it's unknown.</param>
@@ -105,7 +89,7 @@ public sealed partial record BodyParts(
         }
     }
 
-    private bool IsSection(string name) => Own.ContainsKey(name) || SectionName.IsMatch(name);
+    private bool IsSection(string name) => Own.ContainsKey(name) || Headings.SectionName.IsMatch(name);
 
     /// <summary>Checks a section's heading, and returns the list that collects the blocks under it.</summary>
     private List<Block> OpenSection(MarkdownBody body, HeadingBlock heading, HashSet<string> seen, FaultList faults)
@@ -127,22 +111,22 @@ public sealed partial record BodyParts(
             return blocks;
         }
 
-        string[] knownNames = [.. Own.Keys, FollowUpsHeading, RedFlagsHeading, HintsHeading, WhyHeading];
+        string[] knownNames = [.. Own.Keys, Headings.FollowUps, Headings.RedFlags, HintsHeading, WhyHeading];
         var knownHeadings = string.Join(", ", knownNames.Select(known => $"\"## {known}\""));
         faults.Add(
             line,
             $"The section \"{name}\" is unknown.",
-            $"Sections are {knownHeadings} and \"## {CommonAnswerHeading}\".");
+            $"Sections are {knownHeadings} and \"## {Headings.CommonAnswer}\".");
         return [];
     }
 
     private List<Block>? FindSection(string name) => name switch
     {
         WhyHeading => Why,
-        CommonAnswerHeading => CommonAnswer,
+        Headings.CommonAnswer => CommonAnswer,
         HintsHeading => Hints,
-        FollowUpsHeading => FollowUps,
-        RedFlagsHeading => RedFlags,
+        Headings.FollowUps => FollowUps,
+        Headings.RedFlags => RedFlags,
         _ => Own.GetValueOrDefault(name),
     };
 

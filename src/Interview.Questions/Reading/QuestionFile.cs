@@ -5,7 +5,7 @@ using Markdig.Syntax;
 namespace Interview.Questions.Reading;
 
 /// <summary>The input to a kind's parser, which removes its blocks from the prompt, then builds the head.</summary>
-public sealed class QuestionFile
+internal sealed class QuestionFile
 {
     /// <summary>The keys of the front matter.</summary>
     public required Fields Fields { get; init; }

@@ -13,7 +13,7 @@ namespace Interview.Questions.Rendering;
 /// Raw HTML is escaped, custom attributes aren't supported, and <see cref="MarkdownSanitizer"/> cleans the tree before
 /// rendering.
 /// </remarks>
-public sealed class MarkdownBody
+internal sealed class MarkdownBody
 {
     /// <summary>The top heading level for text embedded in a page with its own title and sections.</summary>
     internal const int WithinPage = 3;

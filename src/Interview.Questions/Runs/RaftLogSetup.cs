@@ -29,7 +29,7 @@ public sealed record RaftLogSetup(RaftStart Start, string Steps) : RunSetup
     public override string GetFingerprint() => $"{Start} {Steps.Trim()}";
 
     /// <summary>Returns the start, and then a snapshot for each line.</summary>
-    public List<RaftSnapshot> Play()
+    public IReadOnlyList<RaftSnapshot> Play()
     {
         var lines = Array.ConvertAll(Steps.Split('\n', NonBlank), line => line.Split(';', NonBlank));
         if (lines.Length > MaxLines || lines.Any(steps => steps.Length > MaxStepsPerLine))
@@ -53,7 +53,7 @@ public sealed record RaftLogSetup(RaftStart Start, string Steps) : RunSetup
         return snapshots;
     }
 
-    private static IEnumerable<(string Name, object Value)> ListResults(List<RaftSnapshot> snapshots)
+    private static IEnumerable<(string Name, object Value)> ListResults(IReadOnlyList<RaftSnapshot> snapshots)
     {
         var last = snapshots[^1];
         var leaders = last.Servers.Index()

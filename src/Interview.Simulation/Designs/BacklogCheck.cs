@@ -10,7 +10,7 @@ public static class BacklogCheck
             yield break;
         }
 
-        if (!bulk.Stops.Exists(box => box.Kind == BoxKind.Queue))
+        if (!bulk.Stops.Any(box => box.Kind == BoxKind.Queue))
         {
             yield return new(DesignRule.NoQueue, Flow: bulk.Flow);
             yield break;
@@ -42,7 +42,7 @@ public static class BacklogCheck
         }
 
         // At best, the backlog waits in a queue of its own, and only passes through the shared ones.
-        var queues = bulk.Stops.FindAll(box => box.Kind == BoxKind.Queue);
+        var queues = bulk.Stops.Where(box => box.Kind == BoxKind.Queue).ToList();
         return queues.TrueForAll(urgent.Stops.Contains) ? queues : [];
     }
 }

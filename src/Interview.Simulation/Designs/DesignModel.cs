@@ -113,7 +113,7 @@ public sealed class DesignModel(Workload workload, IReadOnlyList<Capacity> capac
         from path in Paths
         let rule = path.FindProblem(FindPath(path.Flow.Reads), design.ServersForward)
         where rule is not null
-        let box = path.Stops.Find(stop => stop.Kind == BoxKind.Other) ?? path.Home
+        let box = path.Stops.FirstOrDefault(stop => stop.Kind == BoxKind.Other) ?? path.Home
         select new DesignFinding(rule.Value, box, path.Flow);
 
     private IEnumerable<DesignFinding> CheckSizes()
@@ -134,8 +134,8 @@ public sealed class DesignModel(Workload workload, IReadOnlyList<Capacity> capac
     private IEnumerable<(string? Scenario, DesignBox? Box)> ListScenarios(RoutedFlow path)
     {
         var flow = path.Flow;
-        var queue = path.Stops.Find(box => box.Kind == BoxKind.Queue);
-        var replicated = path.Stops.FindLast(box => box is { Kind: BoxKind.Database, Copies: > 1 });
+        var queue = path.Stops.FirstOrDefault(box => box.Kind == BoxKind.Queue);
+        var replicated = path.Stops.LastOrDefault(box => box is { Kind: BoxKind.Database, Copies: > 1 });
         var followsDurableWrite = FindPath(flow.After) is { Flow.IsDurable: true };
         var startsAtService = path.Stops.Count > 0 && path.Stops[0].Kind == BoxKind.Service;
         if (followsDurableWrite && startsAtService)

@@ -14,7 +14,7 @@ public sealed class RoutedFlow
 
         // A box that's on the path more than once keeps its last position.
         Stops = [.. ListBoxes(flow.Id).Reverse().Distinct().Reverse()];
-        Home = Stops.FindLast(box => flow.IsDurable && box.IsDurable) ?? Stops.LastOrDefault();
+        Home = Stops.LastOrDefault(box => flow.IsDurable && box.IsDurable) ?? Stops.LastOrDefault();
         _startsOnEarlierFlow = Stops.Count > 1 && ListBoxes(flow.After ?? "").Contains(Stops[0]);
 
         IEnumerable<DesignBox> ListBoxes(string id) => design.Paths.GetValueOrDefault(id, []).Select(design.Resolve);
@@ -22,7 +22,7 @@ public sealed class RoutedFlow
 
     public Flow Flow { get; }
 
-    public List<DesignBox> Stops { get; }
+    public IReadOnlyList<DesignBox> Stops { get; }
 
     /// <summary>The box that keeps the data, or null if the flow isn't drawn.</summary>
     public DesignBox? Home { get; }
@@ -96,7 +96,7 @@ public sealed class RoutedFlow
 
         if (Flow.IsDurable && !Home.IsDurable)
         {
-            var mayBeOnDisk = Stops.Exists(box => box is { Kind: BoxKind.Cache or BoxKind.Queue, IsOnDisk: null });
+            var mayBeOnDisk = Stops.Any(box => box is { Kind: BoxKind.Cache or BoxKind.Queue, IsOnDisk: null });
             return mayBeOnDisk ? DesignRule.OnDisk : DesignRule.NeverStored;
         }
 
@@ -142,7 +142,7 @@ public sealed class RoutedFlow
 
     private bool QueuesWrites(DesignBox box) => box.Kind == BoxKind.Queue && Flow.Reads is null;
 
-    private bool Passes(BoxKind kind) => Stops.Exists(box => box.Kind == kind);
+    private bool Passes(BoxKind kind) => Stops.Any(box => box.Kind == kind);
 
     /// <summary>Whether a box handles each item of a request separately in the worst case.</summary>
     private bool PaysPerItem(DesignBox box)

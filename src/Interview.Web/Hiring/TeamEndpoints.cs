@@ -1,10 +1,8 @@
-using Interview.Web.Hiring.Deciding;
 using Interview.Web.Hiring.Integrations;
 using Interview.Web.Hiring.Interviewing;
 using Interview.Web.Hiring.Inviting;
 using Interview.Web.Hiring.Members;
 using Interview.Web.Hiring.Sets;
-using Interview.Web.Hiring.Sets.Importing;
 using Interview.Web.Hiring.TeamQuestions;
 using Interview.Web.Hiring.Webhooks;
 

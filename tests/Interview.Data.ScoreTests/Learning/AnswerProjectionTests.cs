@@ -1,7 +1,6 @@
 using Interview.Data.Accounts;
 using Interview.Data.Crash;
 using Interview.Data.Learning;
-using Interview.Data.Model;
 using Interview.Data.Preferences;
 using Interview.Data.Sessions;
 using Interview.Data.Teams.Sets;

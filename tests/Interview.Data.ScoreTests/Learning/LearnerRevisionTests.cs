@@ -1,15 +1,12 @@
 using Interview.Data.Accounts;
 using Interview.Data.Crash;
 using Interview.Data.Model;
-using Interview.Data.Operating;
 using Interview.Data.Preferences;
-using Interview.Data.Sessions;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Mocks;
 using Interview.Mocks.Rounds;
 using Interview.Practice.Planning;
 using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.ScoreTests.Learning;
 

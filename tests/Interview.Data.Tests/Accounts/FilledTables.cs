@@ -2,7 +2,6 @@ using Interview.Data.Crash;
 using Interview.Data.Mocks;
 using Interview.Data.Partners;
 using Interview.Data.Preferences;
-using Interview.Data.Teams;
 using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;

@@ -59,7 +59,8 @@ public abstract class KilledUpgradeTests
             (writes / 2).ToString(CultureInfo.InvariantCulture),
         ];
 
-        using var process = Process.Start(new ProcessStartInfo("dotnet", arguments) { RedirectStandardOutput = true })!;
+        using var process = Process.Start(
+            new ProcessStartInfo("dotnet", arguments) { RedirectStandardOutput = true, UseShellExecute = false })!;
         Assert.Equal("killed", await process.StandardOutput.ReadToEndAsync(Cancel));
         await process.WaitForExitAsync(Cancel);
 

@@ -14,7 +14,7 @@ namespace Interview.Data.Tests.Formats;
 /// <summary>Turns a release's SQLite file into the database that the release would have left in PostgreSQL.</summary>
 internal static class PostgreSqlCopy
 {
-    /// <param name="services">Data's services, for an empty PostgreSQL database.</param>
+    /// <summary>Fills the empty database of the given services.</summary>
     public static async Task Fill(IServiceProvider services, string sqliteFile)
     {
         await using var db = services.GetRequiredService<IDbContextFactory<InterviewDb>>().CreateDbContext();

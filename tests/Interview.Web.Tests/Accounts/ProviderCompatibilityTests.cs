@@ -49,7 +49,7 @@ public sealed class ProviderCompatibilityTests : IAsyncDisposable
 
         var page = await browser.Page(response.Target()!);
         Assert.Contains("ask your administrator for access", page.Body!.TextContent, StringComparison.Ordinal);
-        Assert.NotNull(page.QuerySelector($"a[href='/account/with/{provider}?returnUrl=%2Fhistory']"));
+        Assert.NotNull(page.QuerySelector($"a[href='/account/with/{provider}?returnUrl=%2Fprogress']"));
         Assert.Contains("access_denied: Not assigned", _log.Text, StringComparison.Ordinal);
     }
 

@@ -103,7 +103,7 @@ public sealed class RequiredFactorTests(RequiringApp app) : IClassFixture<Requir
         {
             var other = app.CreateClient();
             using var password = await other.SignIn(email, then: "/progress");
-            Assert.Equal("/account/code?returnUrl=%2Fhistory", password.Target());
+            Assert.Equal("/account/code?returnUrl=%2Fprogress", password.Target());
             Assert.False(await RequiringApp.IsSignedIn(other));
             using var signedIn = await other.Submit(password.Target()!, "main form", ("code", code));
 

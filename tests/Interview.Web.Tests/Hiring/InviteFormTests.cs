@@ -1,4 +1,3 @@
-using System.Net;
 using AngleSharp.Dom;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;

@@ -1,4 +1,3 @@
-using System.Net;
 using Bunit;
 using Interview.Data.Questions;
 using Interview.Data.Teams;
@@ -10,7 +9,6 @@ using Interview.Questions.Kinds.Open;
 using Interview.Questions.Tests;
 using Interview.Web.Hiring.Sets.Importing;
 using Interview.Web.Library.Questions.Imports;
-using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Shared.Scheduling;
 using Microsoft.AspNetCore.Components;

@@ -1,7 +1,6 @@
 using System.Net;
 using AngleSharp.Dom;
 using Interview.Data.Teams;
-using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hiring;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Library.Questions;

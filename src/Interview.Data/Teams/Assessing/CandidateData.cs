@@ -7,7 +7,6 @@ using Interview.Data.Sessions;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.People;
 using Interview.Data.Teams.Records;
-using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Webhooks;
 using Interview.Data.Writing;
 using Interview.Questions.Kinds;
@@ -27,11 +26,9 @@ public sealed class CandidateData(
     IDbContextFactory<InterviewDb> contexts,
     TimeProvider time,
     TeamAuthorizer authorizer,
-    GradedAttempts attempts,
+    GradedAttempts gradedAttempts,
     ILogger<CandidateData> log)
 {
-    private readonly GradedAttempts _attempts = attempts;
-
     /// <summary>Deletes all of a person's records. A running attempt leaves no anonymous copy.</summary>
     public Task<TeamOutcome> Delete(Guid user, Guid teamId, Guid candidate, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Curate, async work =>
@@ -109,7 +106,7 @@ public sealed class CandidateData(
         {
             await db.LockSession(session);
             var assessment = await db.Assessments.SingleAsync(assessmentRow => assessmentRow.Id == row.AssessmentId);
-            var attempts = await _attempts.Load(db, assessment, session, now, CancellationToken.None);
+            var attempts = await gradedAttempts.Load(db, assessment, session, now, CancellationToken.None);
             if (attempts is [var attempt] && !attempt.IsTrial)
             {
                 await CopyAnonymously(db, assessment, attempt);

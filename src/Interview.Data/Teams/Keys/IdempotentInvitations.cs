@@ -13,11 +13,10 @@ namespace Interview.Data.Teams.Keys;
 /// Creates invitations idempotently, so that callers can retry when they don't know a request's outcome. The emails and
 /// the result are stored in the same transaction as the invitations.
 /// </summary>
-public sealed class IdempotentInvitations(TeamAuthorizer authorizer, EmailQueue emails, QuestionSets sets)
+public sealed class IdempotentInvitations(TeamAuthorizer authorizer, EmailQueue queue, QuestionSets sets)
 {
     private static readonly TimeSpan Retention = TimeSpan.FromHours(24);
 
-    private readonly EmailQueue _emails = emails;
 
     /// <summary>Invites people, or replays the result of the same request from the last 24 hours.</summary>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
@@ -207,7 +206,7 @@ public sealed class IdempotentInvitations(TeamAuthorizer authorizer, EmailQueue 
         if (inviting.WantsEmails && inviting.Write is { } write)
         {
             var encrypted = inviting.People.Zip(
-                keys, (candidate, key) => EncryptedInvitation.Of(_emails, write(candidate, key), key));
+                keys, (candidate, key) => EncryptedInvitation.Of(queue, write(candidate, key), key));
             emails = [.. encrypted];
         }
 

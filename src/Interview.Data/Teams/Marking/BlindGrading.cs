@@ -7,12 +7,11 @@ namespace Interview.Data.Teams.Marking;
 
 /// <summary>Grades answers question by question, with names, scores, and others' grades hidden.</summary>
 public sealed class BlindGrading(
-    TeamAuthorizer authorizer, GradedAttempts attempts, WrittenAnswers written, CohortCache cohorts)
+    TeamAuthorizer authorizer, GradedAttempts gradedAttempts, WrittenAnswers written, CohortCache cohorts)
 {
     /// <summary>Up to this size, reading assessments together is cheaper than checking each one's cache.</summary>
     private const int MaxBatchedCandidates = 200;
 
-    private readonly GradedAttempts _attempts = attempts;
 
     /// <summary>Lists the assessments with answers that a member needs to grade, newest first.</summary>
     public Task<IReadOnlyList<PendingGrades>?> ListPending(
@@ -24,7 +23,7 @@ public sealed class BlindGrading(
                 candidate => candidate.AssessmentId == row.Id && candidate.Number > MaxBatchedCandidates))
                 .ToListAsync(cancel);
             var largeIds = large.ConvertAll(row => row.Id);
-            var small = await _attempts.ListStored(
+            var small = await gradedAttempts.ListStored(
                 work, assessments.Where(row => !largeIds.Contains(row.Id)), WrittenAnswers.MayNeedGrading, cancel);
             var counts = small.ToDictionary(
                 stored => stored.Assessment,
@@ -55,7 +54,7 @@ public sealed class BlindGrading(
             }
 
             var attempts = await written.Load(work.Db, row, work.Now, cancel);
-            return GroupByQuestion(await _attempts.Revise(work.Db, attempts, cancel), user);
+            return GroupByQuestion(await gradedAttempts.Revise(work.Db, attempts, cancel), user);
         }, cancel);
 
     /// <summary>Saves or updates a member's grade for one answer, unless it needs no more grades.</summary>
@@ -78,7 +77,7 @@ public sealed class BlindGrading(
 
             // If two members submit the last grade concurrently, the lock lets the second see that it isn't needed.
             await work.Db.LockSession(attempt);
-            if (await _attempts.Load(work.Db, row, attempt, work.Now, CancellationToken.None) is not [var graded])
+            if (await gradedAttempts.Load(work.Db, row, attempt, work.Now, CancellationToken.None) is not [var graded])
             {
                 return TeamOutcome.GradeNotNeeded;
             }

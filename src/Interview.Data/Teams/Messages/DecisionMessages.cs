@@ -10,12 +10,11 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Messages;
 
 /// <summary>Tells candidates the decision on a test or an interview, with the team's message, not its reason.</summary>
-public sealed class DecisionMessages(TeamAuthorizer authorizer, EmailQueue emails, WrittenAnswers written)
+public sealed class DecisionMessages(TeamAuthorizer authorizer, EmailQueue queue, WrittenAnswers written)
 {
     /// <summary>The maximum length of a decision message, in characters.</summary>
     public const int MaxMessageLength = 4000;
 
-    private readonly EmailQueue _emails = emails;
 
     /// <summary>Lists those of the given rounds whose decision the member can see, or null if there's none.</summary>
     public Task<IReadOnlyList<DecisionRecipient>?> ListRecipients(
@@ -111,7 +110,7 @@ public sealed class DecisionMessages(TeamAuthorizer authorizer, EmailQueue email
         }
 
         var test = await work.Db.Assessments.SingleAsync(row => row.Id == record.AssessmentId, cancel);
-        var to = await Addressee.Load(work.Db, test, record, _emails.UnprotectKey(record.LockedKey), cancel);
+        var to = await Addressee.Load(work.Db, test, record, queue.UnprotectKey(record.LockedKey), cancel);
         if (status.Source.IsTest)
         {
             return new DecisionRecipient(status, to, test.AdvanceMessage, test.DeclineMessage)
@@ -140,7 +139,7 @@ public sealed class DecisionMessages(TeamAuthorizer authorizer, EmailQueue email
         {
             if (await LoadRecipient(work, status, cancel) is { HasEmail: true } recipient)
             {
-                emails[status.Id] = _emails.Protect(letter.Write!(recipient.To));
+                emails[status.Id] = queue.Protect(letter.Write!(recipient.To));
             }
         }
 

@@ -7,10 +7,8 @@ namespace Interview.Data.Teams.Messages;
 
 /// <summary>Shortens deadlines once a member has confirmed that, and tells the people who lose time.</summary>
 /// <remarks>It emails those whose invitation was emailed. The member has to tell the others.</remarks>
-public sealed class EarlierDeadlines(TeamAuthorizer authorizer, EmailQueue emails)
+public sealed class EarlierDeadlines(TeamAuthorizer authorizer, EmailQueue queue)
 {
-    private readonly EmailQueue _emails = emails;
-
     /// <summary>Saves terms like <see cref="Assessments.UpdateTerms"/>, even if they close the test earlier.</summary>
     /// <param name="writeEmail">Builds a person's email, or null if email isn't available.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
@@ -115,7 +113,7 @@ public sealed class EarlierDeadlines(TeamAuthorizer authorizer, EmailQueue email
         {
             var expected = await authorizer.Read(user, teamId, TeamRight.Curate, list, cancel) ?? [];
             emails = expected.Where(person => person.IsInvitedByEmail)
-                .ToDictionary(person => person, person => _emails.Protect(writeEmail(person.To)));
+                .ToDictionary(person => person, person => queue.Protect(writeEmail(person.To)));
         }
 
         return await authorizer.Write<TeamResult<List<DeadlineRecipient>>>(

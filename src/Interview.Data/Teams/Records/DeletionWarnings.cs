@@ -12,13 +12,12 @@ public sealed class DeletionWarnings(
     IDbContextFactory<InterviewDb> contexts,
     TimeProvider time,
     TeamAuthorizer authorizer,
-    EmailQueue emails,
+    EmailQueue queue,
     ILogger<DeletionWarnings> log)
 {
     /// <summary>The number of days before deletion that the warning starts.</summary>
     internal const int Days = 14;
 
-    private readonly EmailQueue _emails = emails;
 
     /// <summary>Lists the assessments whose candidate data will be deleted soon, earliest first.</summary>
     public Task<IReadOnlyList<DeletionWarning>?> ListForTeam(
@@ -45,7 +44,7 @@ public sealed class DeletionWarnings(
                     row.OrganizationId == warning.Team && row.UserId == account.Id && row.Role == TeamRole.Owner))
                 .Select(account => new { account.Id, account.Email })
                 .ToListAsync(cancel);
-            var emails = owners.ConvertAll(owner => (owner.Id, Locked: _emails.Protect(write(warning, owner.Email!))));
+            var emails = owners.ConvertAll(owner => (owner.Id, Locked: queue.Protect(write(warning, owner.Email!))));
             await transactions.Run(async writer =>
             {
                 // If two servers race, only one updates the row.

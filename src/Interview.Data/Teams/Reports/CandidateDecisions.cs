@@ -9,7 +9,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Reports;
 
 /// <summary>Records a team's hiring decisions and their reasons.</summary>
-public sealed class CandidateDecisions(TeamAuthorizer authorizer, WrittenAnswers written, InterviewDecisions interviews)
+public sealed class CandidateDecisions(TeamAuthorizer authorizer, WrittenAnswers written, InterviewDecisions interviewDecisions)
 {
     /// <summary>The maximum length of a decision's reason, in characters.</summary>
     public const int MaxReasonLength = 2000;
@@ -17,7 +17,6 @@ public sealed class CandidateDecisions(TeamAuthorizer authorizer, WrittenAnswers
     /// <summary>The maximum number of tests and interviews that one command decides on.</summary>
     public const int MaxRounds = 200;
 
-    private readonly InterviewDecisions _interviews = interviews;
 
     /// <summary>Records or reopens the decision on a candidate's test.</summary>
     public Task<TeamOutcome> Decide(
@@ -189,7 +188,7 @@ public sealed class CandidateDecisions(TeamAuthorizer authorizer, WrittenAnswers
 
         await work.Lock();
         var tests = await LoadFinishedTests(work, recordIds);
-        var interviews = await _interviews.LoadDecidable(work, interviewIds);
+        var interviews = await interviewDecisions.LoadDecidable(work, interviewIds);
         if (tests.Value is null || interviews.Value is null)
         {
             return tests.Succeeded ? interviews.Outcome : tests.Outcome;

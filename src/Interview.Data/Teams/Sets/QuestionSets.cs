@@ -10,12 +10,11 @@ namespace Interview.Data.Teams.Sets;
 
 /// <summary>Manages teams' question sets: editable drafts and immutable published versions.</summary>
 public sealed class QuestionSets(
-    TeamAuthorizer authorizer, TeamItems items, IQuestionSource bank, ReservedQuestionPolicy reserved)
+    TeamAuthorizer authorizer, TeamItems items, IQuestionSource bank, ReservedQuestionPolicy reservedPolicy)
 {
     /// <summary>The maximum length of a title, in characters.</summary>
     public const int MaxTitleLength = 200;
 
-    private readonly ReservedQuestionPolicy _reserved = reserved;
 
     /// <summary>Lists a team's question sets, newest first.</summary>
     public Task<IReadOnlyList<SetSummary>?> ListForTeam(
@@ -224,7 +223,6 @@ public sealed class QuestionSets(
     /// <summary>Saves the next version, whose questions already have snapshots, and returns its number.</summary>
     internal static async Task<int> AddVersion(TeamContext work, Guid set, SetSnapshot snapshot)
     {
-
         var last = await work.Db.SetVersions
             .Where(version => version.SetId == set).MaxAsync(version => (int?)version.Number);
         var number = (last ?? 0) + 1;
@@ -254,7 +252,7 @@ public sealed class QuestionSets(
         }
 
         var stages = bank.MockQuestions.Where(draft.Definition.HasFixedQuestion);
-        var reserved = await _reserved.ListAllowed(work, bank, CancellationToken.None);
+        var reserved = await reservedPolicy.ListAllowed(work, bank, CancellationToken.None);
         var builder = SnapshotBuilder.Build(draft.Definition, [.. stages, .. bank.QuestionsWithRetired, .. reserved]);
         if (!builder.Faults.IsEmpty)
         {
@@ -321,7 +319,7 @@ public sealed class QuestionSets(
         // A draw never takes a stage of a mock interview, which needs more time than other questions.
         var draft = ParseDraft(row);
         var stages = bank.MockQuestions.Where(draft.HasFixedQuestion);
-        var reserved = await _reserved.ListAllowed(work, bank, cancel);
+        var reserved = await reservedPolicy.ListAllowed(work, bank, cancel);
         var own = await items.ListPublished(work, cancel);
         return SnapshotBuilder.Build(draft, [.. own, .. stages, .. bank.QuestionsWithRetired, .. reserved]);
     }

@@ -64,7 +64,7 @@ internal sealed class KvCacheNarrator : Narrator
             + $"with {Prose.FormatNumber(first.Tokens)} tokens in all.",
             $"The cache holds {Prose.FormatNumber(Model.Memory)}, and each response will add "
             + $"{Prose.FormatNumber(GetInt("answer"))}.");
-        if (Model.States.Find(state => state.Paused > 0) is { } full)
+        if (Model.States.FirstOrDefault(state => state.Paused > 0) is { } full)
         {
             yield return WithVerdict(
                 NarrateAt(

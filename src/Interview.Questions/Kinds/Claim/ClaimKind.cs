@@ -22,7 +22,7 @@ internal sealed class ClaimKind : FreeResponseKind<ClaimQuestion>
 
     public override ImmutableArray<string> Keys => [Claims, BreakReader.MaySet, BreakReader.Budget, BreakReader.Steps];
 
-    public override Question? Read(QuestionFile file)
+    internal override Question? Read(QuestionFile file)
     {
         var head = file.Head(file);
         var drill = BreakReader.Read(file, Claims);

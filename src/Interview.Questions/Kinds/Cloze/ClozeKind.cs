@@ -23,7 +23,7 @@ internal sealed class ClozeKind : UnshuffledKind<ClozeQuestion>
 
     public override ImmutableArray<string> Keys => [Words];
 
-    public override Question Read(QuestionFile file)
+    internal override Question Read(QuestionFile file)
     {
         var gaps = GapReader.Take(file);
         if (gaps.IsEmpty)

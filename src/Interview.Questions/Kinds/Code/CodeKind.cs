@@ -32,7 +32,7 @@ internal sealed class CodeKind : FreeResponseKind<CodeQuestion>
 
     public override bool IsOptional(string section) => section == CodeSections.EquivalentMutants;
 
-    public override Question? Read(QuestionFile file)
+    internal override Question? Read(QuestionFile file)
     {
         var fields = file.Fields;
         var sections = new CodeSections(file);

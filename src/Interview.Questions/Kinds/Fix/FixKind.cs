@@ -25,7 +25,7 @@ internal sealed class FixKind : UnshuffledKind<FixQuestion>
 
     public override ImmutableArray<string> Keys => [Fixes, Keeps, Still];
 
-    public override Question? Read(QuestionFile file)
+    internal override Question? Read(QuestionFile file)
     {
         var head = file.Head(file);
         var offered = file.Fields.Maps(Fixes).Select(map => ReadOffered(map, file)).ToImmutableArray();

@@ -28,7 +28,7 @@ internal sealed class HistoryKind : UnshuffledKind<HistoryQuestion>
 
     public override ImmutableArray<string> Keys => [Asks];
 
-    public override Question? Read(QuestionFile file)
+    internal override Question? Read(QuestionFile file)
     {
         var asks = file.Fields.Text(Asks);
         var line = file.Fields.LineOf(Asks);

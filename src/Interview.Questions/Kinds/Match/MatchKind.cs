@@ -22,7 +22,7 @@ internal sealed class MatchKind : QuestionKind<MatchQuestion>
 
     public override ImmutableArray<string> Keys => [];
 
-    public override Question? Read(QuestionFile file)
+    internal override Question? Read(QuestionFile file)
     {
         var table = PromptEnd.Take<Table>(
             file, _ => true, "table", "Add one, with the items on the left and their matches on the right.");

@@ -14,7 +14,7 @@ internal sealed class MultipleChoiceKind : ChoiceKind<MultipleChoiceQuestion>
 
     public override ImmutableArray<string> Keys => [QuestionReader.KeepOrder];
 
-    public override Question Read(QuestionFile file)
+    internal override Question Read(QuestionFile file)
     {
         var options = OptionsReader.Take(file);
         return new MultipleChoiceQuestion(file.Head(file), options);

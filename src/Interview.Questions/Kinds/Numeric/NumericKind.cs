@@ -21,7 +21,7 @@ public sealed class NumericKind : FreeResponseKind<NumericQuestion>
 
     public override ImmutableArray<string> Keys => ["answer", "tolerance", "mistakes", AnswerSettings.Key];
 
-    public override Question Read(QuestionFile file)
+    internal override Question Read(QuestionFile file)
     {
         var fields = file.Fields;
         var faults = file.Faults;

@@ -31,7 +31,7 @@ internal sealed class OpenKind : FreeResponseKind<OpenQuestion>
     /// <summary>A good explanation can leave out one point in five.</summary>
     public override double MinCorrectScore => 0.8;
 
-    public override Question Read(QuestionFile file)
+    internal override Question Read(QuestionFile file)
     {
         return new OpenQuestion(file.Head(file), file.Body.Render(file.Sections[ModelAnswer]), ReadPoints(file))
         {

@@ -24,7 +24,7 @@ internal sealed class OrderKind : QuestionKind<OrderQuestion>
 
     public override ImmutableArray<string> Keys => [Before];
 
-    public override Question? Read(QuestionFile file)
+    internal override Question? Read(QuestionFile file)
     {
         var list = PromptEnd.Take<ListBlock>(
             file, list => list.IsOrdered, "numbered list", "Write the steps in a correct order: 1. first, 2. second.");

@@ -23,7 +23,7 @@ internal sealed class PredictKind : UnshuffledKind<PredictQuestion>
 
     public override ImmutableArray<string> Keys => [Ask, Choices];
 
-    public override Question? Read(QuestionFile file)
+    internal override Question? Read(QuestionFile file)
     {
         var fact = file.Fields.Text(Ask);
         var head = file.Head(file);

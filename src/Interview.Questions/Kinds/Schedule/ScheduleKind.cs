@@ -21,7 +21,7 @@ internal sealed class ScheduleKind : FreeResponseKind<ScheduleQuestion>
 
     public override ImmutableArray<string> Keys => [Breaks, BreakReader.MaySet, BreakReader.Budget, BreakReader.Steps];
 
-    public override Question? Read(QuestionFile file)
+    internal override Question? Read(QuestionFile file)
     {
         var head = file.Head(file);
         var drill = BreakReader.Read(file, Breaks);

@@ -14,7 +14,7 @@ internal sealed class SingleChoiceKind : ChoiceKind<SingleChoiceQuestion>
 
     public override ImmutableArray<string> Keys => [AnswerSettings.Key, QuestionReader.KeepOrder];
 
-    public override Question Read(QuestionFile file)
+    internal override Question Read(QuestionFile file)
     {
         var options = OptionsReader.Take(file);
         var right = options.Count(option => option.IsRight);

@@ -19,7 +19,7 @@ internal sealed class TrueFalseKind : UnshuffledKind<TrueFalseQuestion>
 
     public override ImmutableArray<string> Keys => ["answer"];
 
-    public override Question Read(QuestionFile file)
+    internal override Question Read(QuestionFile file)
     {
         var answer = file.Fields.Text("answer");
         if (answer is not ("true" or "false" or ""))

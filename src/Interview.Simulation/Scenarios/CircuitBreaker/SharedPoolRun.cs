@@ -71,7 +71,7 @@ public sealed class SharedPoolRun
     public long? SucceedsAt { get; private set; }
 
     /// <summary>Each phase that the breaker enters. It starts out closed.</summary>
-    public List<(long At, BreakerPhase Phase)> PhaseChanges { get; } = [];
+    public IList<(long At, BreakerPhase Phase)> PhaseChanges { get; } = [];
 
     /// <summary>How long at least one request is waiting for a thread, from time 0 on.</summary>
     public long StalledTime { get; private set; }
@@ -81,7 +81,7 @@ public sealed class SharedPoolRun
     public long LastStallEnd { get; private set; }
 
     /// <summary>The pool at regular intervals, from <see cref="FirstSampleAt"/> on.</summary>
-    public List<PoolSample> Samples { get; } = [];
+    public IList<PoolSample> Samples { get; } = [];
 
     private int Waiting => (int)(_nextToArrive - _nextToStart);
 

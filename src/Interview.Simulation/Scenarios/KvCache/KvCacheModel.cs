@@ -41,7 +41,7 @@ public sealed class KvCacheModel
     public int Memory { get; }
 
     /// <summary>The cache before and after each change. It grows linearly between changes.</summary>
-    public List<CacheState> States { get; } = [];
+    public IList<CacheState> States { get; } = [];
 
     public int Steps { get; private set; }
 

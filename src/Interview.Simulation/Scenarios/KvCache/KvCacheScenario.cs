@@ -122,7 +122,7 @@ internal sealed class KvCacheScenario : IScenario
             $"The server starts {ProseNumber.Count(first.Running, "request")}.",
             $"That takes {ProseNumber.Of(first.Tokens)} tokens of the cache.",
             RunningCount(first));
-        if (model.States.Find(state => state.Paused > 0) is { } full)
+        if (model.States.FirstOrDefault(state => state.Paused > 0) is { } full)
         {
             trace.AtMicroseconds = full.Step * MicrosecondsPerStep;
             trace.Add(

@@ -1,6 +1,5 @@
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Reports;
-using Interview.Web.Shared;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Hiring.Reports;

@@ -3,7 +3,6 @@ using Ical.Net.CalendarComponents;
 using Ical.Net.DataTypes;
 using Ical.Net.Serialization;
 using Interview.Data.Mocks;
-using Interview.Mocks.Rounds;
 using Interview.Web.Shared.Configuration;
 
 namespace Interview.Web.Interviews.Room;

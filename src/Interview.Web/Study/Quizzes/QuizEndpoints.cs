@@ -10,10 +10,8 @@ namespace Interview.Web.Study.Quizzes;
 /// <summary>Handles the form that starts a session. It uses POST, so following a link never changes anything.</summary>
 internal static class QuizEndpoints
 {
-    public static void MapQuizStart(this IEndpointRouteBuilder routes)
-    {
+    public static void MapQuizStart(this IEndpointRouteBuilder routes) =>
         routes.MapPost("/quiz/{slug}/start", Start);
-    }
 
     private static async Task<IResult> Start(
         string slug,

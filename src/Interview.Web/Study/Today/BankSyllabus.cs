@@ -74,7 +74,7 @@ internal sealed class BankSyllabus(QuestionBank bank)
         };
     }
 
-    private IEnumerable<SyllabusTopic> MarkSharedGuides(List<SyllabusTopic> topics)
+    private IEnumerable<SyllabusTopic> MarkSharedGuides(IReadOnlyList<SyllabusTopic> topics)
     {
         var pages = new HashSet<string>(StringComparer.Ordinal);
         foreach (var topic in topics)

@@ -9,7 +9,7 @@ internal sealed class TopicOverview(DailyPlan day)
     public bool IsRound => day.HasSchedule && Progress.Topics.Any(topic => topic.IsInRound);
 
     /// <summary>The slugs of the counted topics.</summary>
-    public List<string> Slugs => field ??= IsRound ? Progress.ExamTopics : [.. Progress.AnsweredTopics];
+    public IReadOnlyList<string> Slugs => field ??= IsRound ? Progress.ExamTopics : [.. Progress.AnsweredTopics];
 
     public StandingCounts Counts => StandingCounts.Of(Slugs.Select(Progress.Estimates.GetStanding));
 

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Interview.Data.Crash;
 using Interview.Data.Model;
-using Interview.Data.Teams;
 using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;

@@ -1,6 +1,5 @@
 using AngleSharp.Html.Dom;
 using Interview.Data.Teams;
-using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hiring.Updating;
 using Interview.Web.Tests.Hosting;
 

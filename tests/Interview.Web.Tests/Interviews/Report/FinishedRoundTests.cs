@@ -1,6 +1,5 @@
 using AngleSharp.Html.Dom;
 using Interview.Questions.Tests;
-using Interview.Web.Interviews;
 using Interview.Web.Shared.Content;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;

@@ -1,5 +1,4 @@
 using Interview.Mocks.Conversation;
-using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Interviews.Solo;
 

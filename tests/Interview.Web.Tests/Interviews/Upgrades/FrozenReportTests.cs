@@ -2,7 +2,6 @@ using System.Net;
 using AngleSharp.Html.Dom;
 using Interview.Data;
 using Interview.Mocks.Rounds;
-using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Interviews.Room;
 using Interview.Web.Tests.Interviews.Solo;

@@ -50,6 +50,7 @@ internal sealed class OldScriptKeys
     private Fields ToFields(YamlMap map) => new(map, _file.Faults, known: map.Entries.Select(entry => entry.Key));
 }
 
+/// <summary>A drill's fix that was recognized in what the candidate said.</summary>
 /// <param name="Heard">The phrases that state the fix.</param>
 /// <param name="HasRun">Whether the simulator can run it.</param>
 internal sealed record LegacyFix(Phrases Heard, bool HasRun);

@@ -133,10 +133,10 @@ internal static partial class QuestionFormParser
                 case "Model answer" when form is { Kind: QuestionForm.Open, ModelAnswer: "" }:
                     form.ModelAnswer = Join(content);
                     break;
-                case BodyParts.FollowUpsHeading when form.FollowUps.Length == 0:
+                case Headings.FollowUps when form.FollowUps.Length == 0:
                     form.FollowUps = JoinList(content);
                     break;
-                case BodyParts.RedFlagsHeading when form.RedFlags.Length == 0:
+                case Headings.RedFlags when form.RedFlags.Length == 0:
                     form.RedFlags = JoinList(content);
                     break;
                 case "Rubric" when content.Count == 0:
@@ -225,7 +225,7 @@ internal static partial class QuestionFormParser
     }
 
     private static bool IsSection(SourceBlock block) =>
-        block.Node is HeadingBlock && BodyParts.SectionName.IsMatch(GetHeading(block).Trim('*', '_', '#', ' '));
+        block.Node is HeadingBlock && Headings.SectionName.IsMatch(GetHeading(block).Trim('*', '_', '#', ' '));
 
     private static bool IsTaskList(SourceBlock block) =>
         block.Node is ListBlock && SplitItems(block).TrueForAll(item => GetCheckbox(item).Length > 0);

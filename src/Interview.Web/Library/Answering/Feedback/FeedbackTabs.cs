@@ -31,7 +31,7 @@ internal sealed class FeedbackTabs(QuestionCardState card)
         }
 
         var runs = ListRuns([.. card.Tries]);
-        var hasRunPerAnswer = runs.Exists(run => run.Response is not null);
+        var hasRunPerAnswer = runs.Any(run => run.Response is not null);
         if (!hasRunPerAnswer)
         {
             var tab = CreateForAnswer(runs.FirstOrDefault());
@@ -46,10 +46,10 @@ internal sealed class FeedbackTabs(QuestionCardState card)
     public FeedbackTab CreateSummary()
     {
         var runs = ListRuns([.. card.Tries]);
-        return CreateForAnswer(runs.Find(run => run.Try >= 0) ?? runs.Find(run => run.IsCorrect));
+        return CreateForAnswer(runs.FirstOrDefault(run => run.Try >= 0) ?? runs.FirstOrDefault(run => run.IsCorrect));
     }
 
-    private List<AnswerTab> ListRuns(List<string> responses) =>
+    private IReadOnlyList<AnswerTab> ListRuns(List<string> responses) =>
         card.HasRuns ? AnswerTab.ListAll(Question, responses) : [];
 
     private List<FeedbackTab> ListForOptions(List<MarkedOption> options)
@@ -58,7 +58,7 @@ internal sealed class FeedbackTabs(QuestionCardState card)
         return [.. options.OrderBy(option => option.Tab).Select(option => CreateForOption(option, runs))];
     }
 
-    private FeedbackTab CreateForOption(MarkedOption option, List<AnswerTab> runs)
+    private FeedbackTab CreateForOption(MarkedOption option, IReadOnlyList<AnswerTab> runs)
     {
         var grade = Question.Mark(option.Option.Response);
         var run = runs.Find(run => run.Response is null || run.Response == option.Option.Response);
