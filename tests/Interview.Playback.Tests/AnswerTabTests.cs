@@ -87,7 +87,7 @@ public sealed class AnswerTabTests
                 tab => Assert.NotNull(CreateFrame(question, tab)));
         });
 
-    private static List<AnswerTab> ListTabs(Question question, params string[] tries) =>
+    private static IReadOnlyList<AnswerTab> ListTabs(Question question, params string[] tries) =>
         AnswerTab.ListAll(question, [.. tries]);
 
     private static WidgetFrame? CreateFrame(Question question, AnswerTab tab) =>

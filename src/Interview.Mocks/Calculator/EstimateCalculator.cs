@@ -27,6 +27,11 @@ public static partial class EstimateCalculator
         // What follows the last equals sign is the candidate's own result.
         var parts = text.Split(['=', '≈'], StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
         var result = NumberPhrase.RemoveHedges(parts.LastOrDefault() ?? "");
+        if (result is [.., '/' or '÷' or '*' or '×' or '+' or '-' or '^'])
+        {
+            return null; // an unfinished formula, whose operator would pass for a unit
+        }
+
         var reading = AskedUnit.Of(unit, RichText.Of(label)).Read(result);
         double? number = reading.Problem is null ? (double)reading.Values[0] : null;
         var formula = EvaluateFormula(result, unit);

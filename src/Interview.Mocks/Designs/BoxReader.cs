@@ -34,7 +34,8 @@ internal sealed partial class BoxReader(MockWorkload workload, Whiteboard board)
     private static (BoxKind, string) GetFleet(DesignBox box) => (box.Kind, Numbering.Replace(box.Name, "#"));
 
     /// <summary>A replica is part of its primary, and a numbered box is part of the first of its fleet.</summary>
-    private string? FindOwner(DesignBox box, IReadOnlyList<DesignBox> boxes, ILookup<(BoxKind, string), DesignBox> fleets)
+    private string? FindOwner(
+        DesignBox box, IReadOnlyList<DesignBox> boxes, ILookup<(BoxKind, string), DesignBox> fleets)
     {
         var owner = fleets[GetFleet(box)].FirstOrDefault(box);
         if (_kinds[owner.Id] == BoardNodeKind.Replica)
@@ -49,7 +50,8 @@ internal sealed partial class BoxReader(MockWorkload workload, Whiteboard board)
     }
 
     /// <summary>Whether neither a database's label nor a note says if it's one server or sharded.</summary>
-    public bool IsUnstated(DesignBox box, IReadOnlyList<DesignBox> boxes) => box is { Kind: BoxKind.Database, SameAs: null }
+    public bool IsUnstated(DesignBox box, IReadOnlyList<DesignBox> boxes) =>
+        box is { Kind: BoxKind.Database, SameAs: null }
         && ReadIsSingle(box, board.Boxes.First(label => label.Id == box.Id), boxes) is null;
 
     /// <summary>Until it's asked about, a plain "Database" stands for one server only in a small drawing.</summary>

@@ -65,7 +65,8 @@ public sealed partial class DrawnDesign
     public DesignModel Model => field ??= Route(_unrouted with { Boxes = [.. _unrouted.Boxes.Select(Resize)] }, []);
 
     /// <summary>The requests that only our guess would put on a path.</summary>
-    public IReadOnlyList<Flow> Undrawn => field ??= [.. Model.Paths.Where(path => !IsDrawn(path)).Select(path => path.Flow)];
+    public IReadOnlyList<Flow> Undrawn =>
+        field ??= [.. Model.Paths.Where(path => !IsDrawn(path)).Select(path => path.Flow)];
 
     /// <summary>Parses a number of shards or copies. Anything else, including 0, leaves the count open.</summary>
     internal static int? ParseCount(string? text) =>

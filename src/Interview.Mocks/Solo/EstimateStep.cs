@@ -50,6 +50,9 @@ public sealed class EstimateStep(StepState state)
     public static string GetLabel(ExpectedNumber number) =>
         number.Label ?? $"{Prose.Capitalize(number.Of)} ({number.Unit})";
 
+    public IReadOnlyList<int> ListUnreadable(IReadOnlyList<string> texts) =>
+        [.. Check(texts).Estimates.Index().Where(row => row.Item.IsUnreadable).Select(row => row.Index)];
+
     internal EstimatesChecked Check(IReadOnlyList<string> texts) =>
         new([.. Numbers.Select((number, index) => GivenEstimate.Read(number, texts.ElementAtOrDefault(index) ?? ""))]);
 }

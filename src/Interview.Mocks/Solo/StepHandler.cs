@@ -15,9 +15,6 @@ public sealed class StepHandler(SoloRound solo, StepCommand command)
 
     public StepRefusal? Refusal { get; private set; }
 
-    /// <summary>The index of the first estimate that couldn't be read, if that's the refusal.</summary>
-    public int? UnreadableEstimate { get; private set; }
-
     /// <summary>Returns the events to store, which are none if the command is refused.</summary>
     public IReadOnlyList<NewMockEvent> Handle()
     {
@@ -93,10 +90,8 @@ public sealed class StepHandler(SoloRound solo, StepCommand command)
         }
 
         var answer = step.Check(command.Texts);
-        var unreadable = answer.Estimates.ToList().FindIndex(estimate => estimate.IsUnreadable);
-        if (unreadable >= 0)
+        if (answer.Estimates.Any(estimate => estimate.IsUnreadable))
         {
-            UnreadableEstimate = unreadable;
             return StepRefusal.UnreadableEstimate;
         }
 

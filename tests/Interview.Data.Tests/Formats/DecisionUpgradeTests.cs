@@ -27,7 +27,8 @@ public abstract class DecisionUpgradeTests
         await using var database = await UpgradeAfter(edit);
         await using var db = database.Context();
 
-        Assert.Equal(Decision.Open, (await db.LiveInterviews.SingleAsync(Cancel)).Decision);
+        var interview = await db.LiveInterviews.SingleAsync(row => row.FrozenReport == null, Cancel);
+        Assert.Equal(Decision.Open, interview.Decision);
         var tested = await db.Candidates.SingleAsync(row => row.SessionId != null, Cancel);
         Assert.Equal(Decision.Advance, tested.Decision);
         Assert.False(await db.InterviewDecisions.AnyAsync(Cancel));
@@ -44,7 +45,7 @@ public abstract class DecisionUpgradeTests
         await using var db = database.Context();
         await database.RunUpgradeStep<Step04InterviewDecisions>(); // as if it hadn't been recorded
 
-        var interview = await db.LiveInterviews.SingleAsync(Cancel);
+        var interview = await db.LiveInterviews.SingleAsync(row => row.FrozenReport == null, Cancel);
         var entry = await db.InterviewDecisions.SingleAsync(Cancel);
         Assert.Equal((Decision.Decline, "Vague"), (interview.Decision, entry.Reason));
         Assert.Equal((interview.CreatedBy!.Value, interview.EndedAt!.Value.AddMinutes(1)), (entry.By, entry.At));

@@ -78,6 +78,7 @@ public sealed class EstimateCalculatorTests
     [InlineData("1 / 0", "links")]
     [InlineData("-5", "links")]
     [InlineData("no idea", "a second")]
+    [InlineData("1M /", "a second")]
     [InlineData("70 or 700", "a second")]
     [InlineData("more than 1", "a second")]
     [InlineData("2 hundred and fifty", "links")]

@@ -69,7 +69,7 @@ public sealed class StepHandlerTests
         var handler = new StepHandler(_played.Solo, command);
 
         Assert.Empty(handler.Handle());
-        Assert.Equal((StepRefusal.UnreadableEstimate, 1), (handler.Refusal, handler.UnreadableEstimate));
+        Assert.Equal(StepRefusal.UnreadableEstimate, handler.Refusal);
     }
 
     [Fact]

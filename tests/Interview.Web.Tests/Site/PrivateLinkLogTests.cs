@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Interview.Web.Site.Hosting.Logging;
 using Interview.Web.Tests.Hosting;
 using Microsoft.AspNetCore.DataProtection;
 using Microsoft.AspNetCore.Hosting;
@@ -41,6 +42,14 @@ public sealed class PrivateLinkLogTests(PrivateLinkLogTests.VerboseApp app)
         Assert.Contains($"/teams/join/{ShortKey}", paths);
         Assert.Contains(app.Log.Texts, text => text.Contains("/teams/join/", StringComparison.Ordinal));
         AssertNotLogged(ShortKey);
+    }
+
+    [Fact]
+    public void The_name_of_a_backup_is_not_taken_for_a_key()
+    {
+        const string Backup = "/data/before-upgrade-20270105-212541-692-Partners.db";
+
+        Assert.Equal(Backup, LinkRedactor.Redact(Backup));
     }
 
     [Theory]

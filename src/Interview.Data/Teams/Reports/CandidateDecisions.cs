@@ -9,7 +9,8 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Reports;
 
 /// <summary>Records a team's hiring decisions and their reasons.</summary>
-public sealed class CandidateDecisions(TeamAuthorizer authorizer, WrittenAnswers written, InterviewDecisions interviewDecisions)
+public sealed class CandidateDecisions(
+    TeamAuthorizer authorizer, WrittenAnswers written, InterviewDecisions interviewDecisions)
 {
     /// <summary>The maximum length of a decision's reason, in characters.</summary>
     public const int MaxReasonLength = 2000;

@@ -17,6 +17,9 @@ namespace Interview.Web.Interviews.Solo;
 /// <summary>Starts solo rounds, and handles the buttons of their steps.</summary>
 internal static class SoloEndpoints
 {
+    /// <summary>Servers and proxies refuse request lines of 8 KB.</summary>
+    private const int MaxQueryLength = 4000;
+
     public static string GetActionUrl(Guid id) => $"{RoomEndpoints.GetUrl(id)}/step";
 
     public static string GetReplyUrl(Guid id) => $"{RoomEndpoints.GetUrl(id)}/reply";
@@ -138,7 +141,16 @@ internal static class SoloEndpoints
         {
             DraftCleanupMiddleware.Keep(context);
             var query = context.Request.QueryString.Add("refusal", $"{handler.Refusal}");
-            return Redirect(solo, handler.UnreadableEstimate is { } field ? query.Add("field", $"{field}") : query);
+            if (handler.Refusal != StepRefusal.UnreadableEstimate)
+            {
+                return Redirect(solo, query);
+            }
+
+            // Without scripts, there's no draft to fill the fields from.
+            query = command.Texts.Aggregate(query, (withTexts, text) => withTexts.Add("text", text));
+            return query.Value!.Length <= MaxQueryLength
+                ? Redirect(solo, query)
+                : new RefusalResult("That's too long. Type one number or formula in each field.", command.Text);
         }
 
         // A second click sends what's already stored. Another tab's text would be lost, so it's shown.

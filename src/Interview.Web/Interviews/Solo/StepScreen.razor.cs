@@ -81,7 +81,7 @@ public sealed partial class StepScreen
         StepRefusal.NoChoice => "Choose an answer first.",
         StepRefusal.EmptyBoard => "The board is empty. Draw a few boxes, and connect them with arrows.",
         StepRefusal.UnreadableEstimate =>
-            "We can't read the marked estimate, so nothing was checked. Type one number or formula, in its unit.",
+            "We can't read what's marked, so nothing was checked. Type one number or formula, in its unit.",
         StepRefusal.TooLong => $"Shorten it to {Numbers.FormatCount(StepHandler.MaxTextLength)} characters.",
         StepRefusal.TooManyQuestions => $"You can ask up to {ClarifyStep.MaxQuestions} questions.",
         _ => null,

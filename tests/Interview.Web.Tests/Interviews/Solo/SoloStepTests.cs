@@ -71,6 +71,18 @@ public sealed class SoloStepTests(App app)
     }
 
     [Fact]
+    public async Task Refused_estimates_stay_in_their_fields_and_each_unreadable_one_is_marked()
+    {
+        string[] texts = ["250k", "no idea", "20M / day", "a & <b>"];
+        var page = await _browser.SkipTo(await _browser.StartSolo("ride-matching"), "estimate-1");
+
+        page = await _browser.Step(page, "answer", [.. texts.Select(text => ("text", text))]);
+
+        Assert.Equal(texts, page.QuerySelectorAll("estimate-field input").Select(input => input.GetAttribute("value")));
+        Assert.Equal(["estimate-1", "estimate-3"], page.QuerySelectorAll("[aria-invalid]").Select(input => input.Id));
+    }
+
+    [Fact]
     public async Task A_second_click_goes_on_and_another_tabs_text_is_given_back()
     {
         var room = await _browser.StartSolo();

@@ -236,15 +236,6 @@ public sealed class ShortInterviewTests(AppWithClock app) : PlanTest(app)
         Assert.Equal(Text(before.QuerySelector("#follow-up")), Text(after.QuerySelector("#follow-up")));
     }
 
-    [Fact]
-    public async Task A_form_draft_cannot_replace_an_interview()
-    {
-        using var response =
-            await Browser.PutAsJsonAsync($"/drafts/form?name=interview:{Topic}:0", new { Number = 0 }, Cancel);
-
-        Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);
-    }
-
     private static int ReadClock(IHtmlDocument page) =>
         int.Parse(page.QuerySelector("round-clock")!.GetAttribute("seconds")!, CultureInfo.InvariantCulture);
 

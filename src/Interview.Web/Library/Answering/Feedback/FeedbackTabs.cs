@@ -61,7 +61,7 @@ internal sealed class FeedbackTabs(QuestionCardState card)
     private FeedbackTab CreateForOption(MarkedOption option, IReadOnlyList<AnswerTab> runs)
     {
         var grade = Question.Mark(option.Option.Response);
-        var run = runs.Find(run => run.Response is null || run.Response == option.Option.Response);
+        var run = runs.FirstOrDefault(run => run.Response is null || run.Response == option.Option.Response);
         var hasOwnReason = grade.Remarks.Any(remark => remark.Feedback.Plain.Length > 0);
         var wasChosen = option.Try >= 0;
         var isMiss = wasChosen && !option.IsRight;

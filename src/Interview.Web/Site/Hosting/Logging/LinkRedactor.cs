@@ -18,7 +18,8 @@ internal static partial class LinkRedactor
     private const string KeyInQuery = @"(?<kept>[?&](token|link|code|state|id|access_token)=)[^\s&#""']+";
 
     /// <summary>256 bits in Base64, as in a mistyped link. The digit tells them from a long name.</summary>
-    private const string LongKey = @"(?<![\w-])(?=[\w-]{0,42}\d)[\w-]{43}(?![\w-])";
+    /// <remarks>The name of an upgrade's backup can be just as long.</remarks>
+    private const string LongKey = @"(?<![\w-])(?!before-upgrade-)(?=[\w-]{0,42}\d)[\w-]{43}(?![\w-])";
 
     /// <summary>Whatever ASP.NET Core Data Protection has encrypted begins with these letters.</summary>
     private const string ProtectedToken = @"CfDJ8[\w%+/=-]+";
