@@ -21,7 +21,7 @@ public sealed partial class DrawnDesign
         Board = board;
         var reader = new BoxReader(workload, board);
         BoxesAsRead = reader.Read();
-        Unstated = BoxesAsRead.Where(box => reader.IsUnstated(box, BoxesAsRead)).ToList();
+        Unstated = [.. BoxesAsRead.Where(box => reader.IsUnstated(box, BoxesAsRead))];
         Answer = workload.Answers.FirstOrDefault(option => option.Id == GetField(DrawingFields.Answer))?.Id;
         if (workload.AsksAboutOrder)
         {
@@ -184,7 +184,7 @@ public sealed partial class DrawnDesign
     }
 
     private List<DesignBox> ListQueues() =>
-        BoxesAsRead.Where(box => box.Kind == BoxKind.Queue && !PathFinder.IsAuxiliary(box)).ToList();
+        [.. BoxesAsRead.Where(box => box.Kind == BoxKind.Queue && !PathFinder.IsAuxiliary(box))];
 
     private string? ReadOrder() => ListQueues() switch
     {

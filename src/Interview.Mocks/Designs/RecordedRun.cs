@@ -53,7 +53,7 @@ public sealed record RecordedRun(string Result, string Unjudged)
         var unjudged = string.Concat(DesignText.DescribeUnusedBoxes(result.Model));
         var detail = result.Outcome == DrawingOutcome.Fails ? result.Detail : "That isn't a pass.";
         var run = new RecordedRun($"{result.Summary}\n{detail}", Truncate(unjudged));
-        var words = run == List(round).LastOrDefault() ? "" : run.Result + Separator + run.Unjudged;
+        var words = List(round) is [.., var last] && run == last ? "" : run.Result + Separator + run.Unjudged;
         var subject = result.Outcome == DrawingOutcome.Fits ? Hash(round.Board) : $"{Hash(round.Board)}+{FailureTag}";
         return [new Cue(CueKind.DesignRun, subject).Say(words)];
     }

@@ -165,7 +165,7 @@ public sealed class DesignModel(Workload workload, IReadOnlyList<Capacity> capac
 
         if (flow.Connections > 0)
         {
-            yield return ("reconnect-storm", path.Stops.LastOrDefault());
+            yield return ("reconnect-storm", path.Stops is [.., var last] ? last : null);
         }
     }
 }

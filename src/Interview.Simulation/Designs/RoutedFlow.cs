@@ -14,7 +14,8 @@ public sealed class RoutedFlow
 
         // A box that's on the path more than once keeps its last position.
         Stops = [.. ListBoxes(flow.Id).Reverse().Distinct().Reverse()];
-        Home = Stops.LastOrDefault(box => flow.IsDurable && box.IsDurable) ?? Stops.LastOrDefault();
+        Home = Stops.LastOrDefault(box => flow.IsDurable && box.IsDurable)
+            ?? (Stops is [.., var last] ? last : null);
         _startsOnEarlierFlow = Stops.Count > 1 && ListBoxes(flow.After ?? "").Contains(Stops[0]);
 
         IEnumerable<DesignBox> ListBoxes(string id) => design.Paths.GetValueOrDefault(id, []).Select(design.Resolve);

@@ -73,7 +73,7 @@ internal sealed record InviteeFile(IReadOnlyList<(string Name, string Text)> She
         NoteOmitted(UnusedReason.Struck, "piece of struck-out text", "pieces of struck-out text");
 
         TableLimits.Check(tables.Sum(table => (long)table.Rows.Count * table.ColumnCount), MaxBytes, "cells");
-        return tables.Select(table => (table.Name, FormatTable(table))).ToList();
+        return [.. tables.Select(table => (table.Name, FormatTable(table)))];
 
         void NoteOmitted(UnusedReason reason, string singular, string plural)
         {

@@ -104,7 +104,7 @@ internal sealed class MockReportBuilder(
 
             yield return new ThrownDrill(prompt, prediction)
             {
-                Fix = FixChoice.ListForDrill(round, index).FirstOrDefault(),
+                Fix = FixChoice.ListForDrill(round, index) is [var first, ..] ? first : null,
             };
         }
     }

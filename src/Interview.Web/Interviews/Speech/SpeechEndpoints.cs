@@ -17,11 +17,9 @@ internal static class SpeechEndpoints
             .AddSingleton(provider => new SpeechClient(settings, provider.GetRequiredService<ILogger<SpeechClient>>()));
     }
 
-    public static void MapSpeech(this IEndpointRouteBuilder routes)
-    {
+    public static void MapSpeech(this IEndpointRouteBuilder routes) =>
         // Audio is sent with PUT, which a page on another site can't send. A posted form would be buffered on disk.
         routes.MapPut("/speak/transcription", Transcribe);
-    }
 
     private static async Task<IResult> Transcribe(SpeechClient endpoint, AiRateLimiter limits, HttpContext context)
     {

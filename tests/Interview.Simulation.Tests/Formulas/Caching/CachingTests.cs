@@ -13,10 +13,8 @@ public sealed class CachingTests
     [InlineData(1, 10, 1)]
     [InlineData(3, 1000, 3)]
     [InlineData(3, 1001, 4)]
-    public void Every_request_misses_until_the_first_has_computed_the_value(int rate, int computeMs, int misses)
-    {
+    public void Every_request_misses_until_the_first_has_computed_the_value(int rate, int computeMs, int misses) =>
         Assert.Equal(misses, Stampede.Misses(rate, computeMs).Value);
-    }
 
     [Theory]
     [InlineData(1, .0067)]

@@ -55,7 +55,7 @@ internal sealed record TestedAnswer(
 
         if (!drill.Options.IsEmpty && (isRequired || WasAsked(OldCueKind.ChooseFix)))
         {
-            var choice = FixChoice.ListForDrill(round.Current, number).FirstOrDefault();
+            var choice = FixChoice.ListForDrill(round.Current, number) is [var first, ..] ? first : null;
             var detail = choice is null ? unanswered : $"“{choice.Text}.” {choice.Outcome}";
             yield return new(TestKind.Fix, title, choice?.Option?.Holds == true, detail, isSeen, topic);
         }

@@ -34,7 +34,7 @@ internal sealed class FeedbackTabs(QuestionCardState card)
         var hasRunPerAnswer = runs.Any(run => run.Response is not null);
         if (!hasRunPerAnswer)
         {
-            var tab = CreateForAnswer(runs.FirstOrDefault());
+            var tab = CreateForAnswer(runs is [var first, ..] ? first : null);
             var isCorrectedInPlace = !card.IsOffline && Question is OrderQuestion or MatchQuestion or ClozeQuestion;
             return [isCorrectedInPlace ? tab with { ShowsAnswer = false, Remarks = [] } : tab];
         }
