@@ -107,6 +107,7 @@ internal sealed class Company(IServiceProvider services)
             TeamOutcome.Succeeded,
             (await GetService<ReportLinks>().Share(owner, team, assessment, days: 7, Cancel)).Outcome);
         var corrected = Item.Replace("answer: true", "answer: false", StringComparison.Ordinal);
+        await teams.RequireApproval(owner, team, isWanted: true, Cancel);
         var today = await Publish(owner, colleague, team, asked.Id, corrected);
         Assert.Equal(TeamOutcome.Succeeded, await GetService<Corrections>().Apply(
             owner, team, assessment, new(asked.ContentHash, today.ContentHash), "The key was wrong", Cancel));
@@ -287,7 +288,6 @@ internal sealed class Company(IServiceProvider services)
             (await GetService<IdempotentInvitations>().Invite(user, team, assessment, inviting, Cancel)).Outcome);
     }
 
-    /// <summary>Takes the assessment, switching devices partway through.</summary>
     private async Task GradeWrittenAnswer(Guid user, Guid team)
     {
         var assessment = await Assess(user, team, Repository.Bank.Questions.OfType<OpenQuestion>().First().Id);
@@ -297,6 +297,7 @@ internal sealed class Company(IServiceProvider services)
             TeamOutcome.Succeeded, await GetService<BlindGrading>().GradeNext(user, team, assessment, grade, Cancel));
     }
 
+    /// <summary>Takes the assessment, switching devices partway through.</summary>
     private async Task<Guid> Answer(Guid user, Guid team, Guid assessment, string? answer = null)
     {
         var seats = GetService<AssessmentSeats>();
