@@ -30,12 +30,12 @@ public static class ExchangeFormats
     /// <param name="path">The path of the file.</param>
     internal static string? OfFileToRead(
         string path) => OfFile(path) ?? Path.GetExtension(path).ToUpperInvariant() switch
-    {
-        ".TSV" => "csv",
-        ".IMSCC" or ".QTI" => "qti",
-        ".COLPKG" => "anki",
-        _ => null,
-    };
+        {
+            ".TSV" => "csv",
+            ".IMSCC" or ".QTI" => "qti",
+            ".COLPKG" => "anki",
+            _ => null,
+        };
 
     /// <summary>The format with a name.</summary>
     /// <exception cref="ArgumentException">The format is unknown.</exception>

@@ -21,14 +21,14 @@ public static partial class FormatDetector
     /// <summary>Returns one of <see cref="ExchangeFormats.Names"/>.</summary>
     internal static string Detect(
         string fileName, byte[] bytes) => Path.GetExtension(fileName).ToUpperInvariant() switch
-    {
-        ".XLSX" or ".XLSM" or ".XLS" => "csv",
-        ".MD" or ".MARKDOWN" => IsTable(GetSample(bytes)) ? "csv" : "markdown",
-        ".ZIP" => ContainsEntry(bytes, QtiPackage.Manifest) ? "qti" : "markdown",
-        ".TXT" or "" => DetectText(GetSample(bytes)),
-        _ => ExchangeFormats.OfFileToRead(fileName) ?? throw new UnreadableException(
-            "We can't read this kind of file. Save it as XLSX, CSV, Markdown, or text."),
-    };
+        {
+            ".XLSX" or ".XLSM" or ".XLS" => "csv",
+            ".MD" or ".MARKDOWN" => IsTable(GetSample(bytes)) ? "csv" : "markdown",
+            ".ZIP" => ContainsEntry(bytes, QtiPackage.Manifest) ? "qti" : "markdown",
+            ".TXT" or "" => DetectText(GetSample(bytes)),
+            _ => ExchangeFormats.OfFileToRead(fileName) ?? throw new UnreadableException(
+                "We can't read this kind of file. Save it as XLSX, CSV, Markdown, or text."),
+        };
 
     /// <summary>Whether the bytes are a zip archive that has a file of this name in any folder.</summary>
     public static bool ContainsEntry(byte[] bytes, string name)

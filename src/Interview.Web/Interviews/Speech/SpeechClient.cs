@@ -69,7 +69,7 @@ internal sealed partial class SpeechClient(SpeechSettings? settings, ILogger<Spe
             && exception is HttpRequestException or OperationCanceledException or JsonException)
         {
             // Don't log the message: the server may quote the text or the API key in it.
-            LogFailure( exception.GetType().Name, (int?)(exception as HttpRequestException)?.StatusCode ?? 0);
+            LogFailure(exception.GetType().Name, (int?)(exception as HttpRequestException)?.StatusCode ?? 0);
             return null;
         }
     }
