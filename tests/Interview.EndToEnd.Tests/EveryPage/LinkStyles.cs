@@ -21,6 +21,13 @@ internal static class LinkStyles
           run.hasChildNodes() && [...run.querySelectorAll("link[rel=stylesheet]")].every((link) => link.sheet))
         """;
 
+    /// <summary>So does the dialog for a new question, which opens once the page is connected.</summary>
+    private const string HasDialog = """
+        () => !location.pathname.endsWith("/items/new")
+          || (document.querySelector(".mud-dialog .option-list")
+            && [...document.querySelectorAll("link[rel=stylesheet]")].every((link) => link.sheet))
+        """;
+
     /// <summary>Lists the stylesheets, and the styles of the first element of each kind.</summary>
     private const string Look = """
         () => {
@@ -55,6 +62,7 @@ internal static class LinkStyles
     {
         await page.UntilReady();
         await page.WaitForFunctionAsync(HasRun);
+        await page.WaitForFunctionAsync(HasDialog);
         return (await page.EvaluateAsync<string[][]>(Look))
             .ToDictionary(look => look[0], look => look[1], StringComparer.Ordinal);
     }

@@ -121,7 +121,7 @@ internal sealed class Ada(Visitor visitor, AppProcess app)
 
     private async Task<ExamShown> TakeExam()
     {
-        var quiz = await QuizPage.Start(_page, QuizMode.Exam, withConfidence: true, "replication");
+        var quiz = await QuizPage.Start(_page, QuizMode.Exam, slug: "replication");
         var questions = Repository.Bank.FindQuiz("replication")!.Questions;
         foreach (var (index, question) in questions[..^1].Index()) // the last one stays unanswered
         {

@@ -86,9 +86,7 @@ internal sealed class Company(IServiceProvider services)
             colleague, (await teams.Invite(owner, team, TeamRole.Curator, Cancel))!, Cancel));
         Assert.NotNull(await teams.Invite(owner, team, TeamRole.Viewer, Cancel));
         await LetColleaguesJoin(owner, team);
-        await teams.RequireApproval(owner, team, isWanted: true, Cancel);
         var asked = await Publish(owner, colleague, team, GetService<OwnQuestions>().NewIds().First(), Item);
-        await teams.RequireApproval(owner, team, isWanted: false, Cancel);
         var assessment = await Assess(owner, team, asked.Id);
         await Connect(owner, team, assessment);
         var candidate = await Answer(owner, team, assessment);
@@ -107,7 +105,6 @@ internal sealed class Company(IServiceProvider services)
             TeamOutcome.Succeeded,
             (await GetService<ReportLinks>().Share(owner, team, assessment, days: 7, Cancel)).Outcome);
         var corrected = Item.Replace("answer: true", "answer: false", StringComparison.Ordinal);
-        await teams.RequireApproval(owner, team, isWanted: true, Cancel);
         var today = await Publish(owner, colleague, team, asked.Id, corrected);
         Assert.Equal(TeamOutcome.Succeeded, await GetService<Corrections>().Apply(
             owner, team, assessment, new(asked.ContentHash, today.ContentHash), "The key was wrong", Cancel));
@@ -235,6 +232,7 @@ internal sealed class Company(IServiceProvider services)
     /// <summary>Creates a question as one member and publishes it as another.</summary>
     private async Task<Question> Publish(Guid author, Guid reader, Guid team, string id, string text)
     {
+        await GetService<TeamStore>().RequireApproval(author, team, isWanted: true, Cancel);
         var items = GetService<TeamItems>();
         var read = GetService<OwnQuestions>().Parse(
             id, text.Replace("title:", $"id: {id}\ntitle:", StringComparison.Ordinal));
@@ -245,6 +243,9 @@ internal sealed class Company(IServiceProvider services)
             TeamOutcome.Succeeded, await items.ApplyStep(author, team, id, hash, ItemStep.SentToReview, "", Cancel));
         Assert.Equal(
             TeamOutcome.Succeeded, await items.ApplyStep(reader, team, id, hash, ItemStep.Published, "", Cancel));
+
+        // Otherwise, sets would need approval, too.
+        await GetService<TeamStore>().RequireApproval(author, team, isWanted: false, Cancel);
         return read.Question;
     }
 

@@ -48,16 +48,15 @@ public sealed class QuizPage(IPage page, ILocator? form = null)
     public static async Task<QuizPage> Start(
         IPage page, QuizMode mode = QuizMode.Practice, bool withConfidence = false, string slug = Slug)
     {
-        await page.GotoAsync($"/quiz/{slug}");
         if (withConfidence)
         {
-            // Saves a visit to the settings, whose choice applies when the form has none.
-            await page.Locator("form.ways").EvaluateAsync("""
-                form => form.insertAdjacentHTML("beforeend",
-                    "<input type=hidden name=asked value=certainty><input type=hidden name=certainty value=on>")
-                """);
+            await page.GotoAsync("/settings");
+            await page.RunAndWaitForResponseAsync(
+                () => page.GetByLabel("Ask how confident I am").CheckAsync(),
+                reply => reply.Request.Method == "POST" && reply.Url.EndsWith("/settings", StringComparison.Ordinal));
         }
 
+        await page.GotoAsync($"/quiz/{slug}");
         await page.Locator(mode == QuizMode.Exam ? ".ways [value=exam]" : ".ways button:not([name])").ClickAsync();
         var quiz = new QuizPage(page);
         await quiz.IsAt(1);
