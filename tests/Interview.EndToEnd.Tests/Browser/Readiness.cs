@@ -19,4 +19,14 @@ internal static class Readiness
           && !document.querySelector("scenario-stage .controls[hidden], saved-pages[hidden]")
           && [...document.querySelectorAll("link[rel=stylesheet]")].every(({ sheet, href }) => sheet?.href === href)
         """);
+
+    /// <summary>Also waits for what a newly opened page adds by itself: a design's run, or a new question.</summary>
+    public static async Task UntilComplete(this IPage page)
+    {
+        await page.WaitForFunctionAsync("""
+            () => !document.querySelector(".design-board ~ design-runner > .design-step:empty")
+              && (!location.pathname.endsWith("/items/new") || document.querySelector(".mud-dialog .option-list"))
+            """);
+        await page.UntilReady();
+    }
 }

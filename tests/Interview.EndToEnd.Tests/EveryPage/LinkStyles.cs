@@ -15,19 +15,6 @@ internal static class LinkStyles
         }
         """;
 
-    /// <summary>The run below a whiteboard is fetched after the page has loaded, and brings a stylesheet.</summary>
-    private const string HasRun = """
-        () => [...document.querySelectorAll(".design-board ~ design-runner > .design-step")].every((run) =>
-          run.hasChildNodes() && [...run.querySelectorAll("link[rel=stylesheet]")].every((link) => link.sheet))
-        """;
-
-    /// <summary>So does the dialog for a new question, which opens once the page is connected.</summary>
-    private const string HasDialog = """
-        () => !location.pathname.endsWith("/items/new")
-          || (document.querySelector(".mud-dialog .option-list")
-            && [...document.querySelectorAll("link[rel=stylesheet]")].every((link) => link.sheet))
-        """;
-
     /// <summary>Lists the stylesheets, and the styles of the first element of each kind.</summary>
     private const string Look = """
         () => {
@@ -60,9 +47,7 @@ internal static class LinkStyles
 
     private static async Task<Dictionary<string, string>> ReadStyles(IPage page)
     {
-        await page.UntilReady();
-        await page.WaitForFunctionAsync(HasRun);
-        await page.WaitForFunctionAsync(HasDialog);
+        await page.UntilComplete();
         return (await page.EvaluateAsync<string[][]>(Look))
             .ToDictionary(look => look[0], look => look[1], StringComparer.Ordinal);
     }

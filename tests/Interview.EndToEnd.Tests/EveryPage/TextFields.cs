@@ -16,7 +16,7 @@ internal static class TextFields
     public static async Task Open(IPage page, string url)
     {
         await page.GotoAsync(url);
-        await page.UntilReady();
+        await page.UntilComplete();
         await Expand(page);
     }
 
