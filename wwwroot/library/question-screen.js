@@ -74,6 +74,17 @@ function holdPressedOption({ target, button }) {
   });
 }
 
+/**
+ * A run that's too long for its panel opens on its ending, which is what its headline is about.
+ * @param {ResizeObserverEntry[]} pictures
+ */
+function showEndings(pictures) {
+  for (const { target } of pictures) {
+    const run = target.closest(".answer-run");
+    run?.scrollBy(0, Math.max(0, target.getBoundingClientRect().bottom - run.getBoundingClientRect().bottom));
+  }
+}
+
 class QuestionScreen extends HTMLElement {
   static observedAttributes = ["data-question", "data-step", "data-hints"];
   /** The attributes as they were at the last update. */
@@ -84,6 +95,8 @@ class QuestionScreen extends HTMLElement {
   #previouslyOpen;
   #checkedAt = -Infinity;
   #lifetime = new AbortController();
+  /** A picture gets its size when it's painted, and again whenever its tab opens. */
+  #pictures = new ResizeObserver(showEndings);
 
   get #panel() {
     return find(this, ".answer-panel:not([data-situation])");
@@ -120,6 +133,7 @@ class QuestionScreen extends HTMLElement {
 
   disconnectedCallback() {
     this.#lifetime.abort();
+    this.#pictures.disconnect();
   }
 
   // The content arrives right after the attributes.
@@ -137,6 +151,11 @@ class QuestionScreen extends HTMLElement {
       this.#showFeedback();
     } else if (hints !== before.hints) {
       this.#showHint();
+    }
+
+    this.#pictures.disconnect();
+    for (const picture of findAll(this, ".answer-panel:not([data-situation]) :is(.race-board, .widget-picture)")) {
+      this.#pictures.observe(picture);
     }
   }
 

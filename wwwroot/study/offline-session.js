@@ -171,6 +171,12 @@ class Card {
         heading.textContent = verdict;
         heading.dataset.state = state;
       }
+
+      for (const input of inputs.filter(({ value }) => parts.includes(value))) {
+        for (const label of findAll(panel, `.run-owner[data-tabs="${getOption(input).dataset.tab}"]`)) {
+          label.textContent = label.dataset.ifChosen ?? label.textContent;
+        }
+      }
     });
 
     if (!isSettled(this.progress)) {

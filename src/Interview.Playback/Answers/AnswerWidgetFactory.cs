@@ -54,7 +54,8 @@ public sealed class AnswerWidgetFactory(QuestionBank bank, Question question, An
     }
 
     /// <summary>Returns null unless the answer is a wrong prediction that other settings would make true.</summary>
-    public RunComparison? CreateComparison()
+    /// <param name="isChosen">Whether the learner gave this answer.</param>
+    public RunComparison? CreateComparison(bool isChosen = false)
     {
         var whatIf = tab.Run?.WhatIf;
         if (tab.IsCorrect || whatIf is null || Headline is not { } headline)
@@ -67,7 +68,7 @@ public sealed class AnswerWidgetFactory(QuestionBank bank, Question question, An
         return new RunComparison(
             headline.Split('\n')[0],
             CreateHalf("What happens", actual, hypothetical.Link),
-            CreateHalf("This answer would need", hypothetical, actual.Link),
+            CreateHalf(isChosen ? "Your answer would need" : "This answer would need", hypothetical, actual.Link),
             actual.Url);
     }
 

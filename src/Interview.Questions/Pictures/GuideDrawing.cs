@@ -10,6 +10,9 @@ public sealed record GuideDrawing(string Topic, string Name, string Caption, int
 {
     internal const string Key = "drawing";
 
+    /// <summary>Whether it draws the system with the correct fix, instead of as the question describes it.</summary>
+    public bool ShowsFix { get; init; }
+
     /// <summary>Returns null if the question names no drawing.</summary>
     internal static GuideDrawing? Read(Fields question, FaultList faults)
     {
@@ -18,9 +21,12 @@ public sealed record GuideDrawing(string Topic, string Name, string Caption, int
             return null;
         }
 
-        var fields = new Fields(map, faults, ["guide", "name", "caption"]);
+        var fields = new Fields(map, faults, ["guide", "name", "caption", ShownFix.Key]);
         var topic = fields.OptionalText("guide") ?? question.FindText("topic")?.Value ?? "";
-        return new GuideDrawing(topic, fields.Text("name"), fields.Text("caption"), question.LineOf(Key));
+        return new GuideDrawing(topic, fields.Text("name"), fields.Text("caption"), question.LineOf(Key))
+        {
+            ShowsFix = ShownFix.Read(fields, faults),
+        };
     }
 
     /// <summary>Returns null if the guide or its drawing is gone.</summary>

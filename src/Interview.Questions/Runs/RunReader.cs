@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Questions.Families;
+using Interview.Questions.Pictures;
 using Interview.Questions.Reading;
 
 namespace Interview.Questions.Runs;
@@ -20,7 +21,7 @@ internal sealed class RunReader
     private static readonly string[] RunKeys =
     [
         "program", "model", .. SetupKeys, SlotReader.Key, "names", "situation", "cases", "options",
-        "goal", "symptom", "always", "sometimes", "answer", "best",
+        "goal", "symptom", "always", "sometimes", "answer", "best", ShownFix.Key,
     ];
 
     private readonly Fields _question;
@@ -72,6 +73,7 @@ internal sealed class RunReader
             Goal = _run.OptionalText("goal"),
             BetterStep = ReadBetterStep(),
             HasOptionBlocks = _hasOptionBlocks,
+            ShowsFix = ShownFix.Read(_run, _faults),
             Names = ReadNames(),
             Situation = ReadSituation(),
             SituationSteps = ReadSituationSteps(),
@@ -121,6 +123,11 @@ internal sealed class RunReader
         if (_hasOptionBlocks && _run.Has("options"))
         {
             return ("The run lists options, and the options have run blocks.", "Move each entry to its option.");
+        }
+
+        if (_run.Has(ShownFix.Key) && _options.Count > 0)
+        {
+            return ($"The run has {ShownFix.Key}, but its options have their own runs.", $"Remove {ShownFix.Key}.");
         }
 
         var labels = _options.Select(option => option?.OptionalText("tab")).OfType<string>();

@@ -30,7 +30,7 @@ public sealed class AnswerWidgetTests(App app) : IClassFixture<App>
 
         var page = await _browser.Answer(question.Id, ("help", "reveal"));
 
-        Assert.Equal(question.Drawing!.Caption, page.QuerySelector(".answer-drawing > p")!.TextContent);
+        Assert.Equal(question.Drawing!.Caption, page.QuerySelector(".drawing-caption")!.TextContent);
         Assert.NotNull(page.QuerySelector(".answer-drawing svg"));
         Assert.Null(page.QuerySelector(".proved"));
     }

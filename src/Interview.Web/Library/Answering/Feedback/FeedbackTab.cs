@@ -14,6 +14,12 @@ internal sealed record FeedbackTab(int Id, AnswerVerdict Verdict)
     /// <summary>The answer's run, or null if the question has none.</summary>
     public AnswerTab? Run { get; init; }
 
+    /// <summary>Whether the learner gave this answer.</summary>
+    public bool IsChosen { get; init; }
+
+    /// <summary>Whether it belongs to an option that's marked as correct.</summary>
+    public bool IsCorrectOption { get; init; }
+
     public ImmutableArray<RichText> Findings { get; init; } = [];
 
     /// <summary>How the simulator worked out a drill's answer, which waits under "More".</summary>

@@ -71,6 +71,8 @@ internal sealed class FeedbackTabs(QuestionCardState card)
             // After the last try, an option is always selected and opens its own tab, so no tab is the default.
             IsDefault = option.IsDefault && !card.IsRevealed,
             Run = run,
+            IsChosen = wasChosen,
+            IsCorrectOption = option.IsRight,
             Findings = grade.Findings,
             Remarks = grade.Remarks,
             RepeatsAnswer = card.IsRevealed && isMiss && Question is SingleChoiceQuestion,
@@ -136,6 +138,7 @@ internal sealed class FeedbackTabs(QuestionCardState card)
         {
             IsDefault = card.OpensOnAnswer ? run.IsCorrect : run.Try == card.OpenTry,
             Run = run,
+            IsChosen = run.Try >= 0,
             Findings = showsFindings ? grade.Findings : [],
             Remarks = grade.Remarks,
             ShowsAnswer = card.IsRevealed && (run.Try < 0 || !run.IsCorrect),
@@ -156,6 +159,7 @@ internal sealed class FeedbackTabs(QuestionCardState card)
         {
             IsDefault = true,
             Run = run,
+            IsChosen = run?.Try >= 0,
             Findings = card.IsRevealed && grade is not null ? grade.Findings : [],
             Remarks = grade is { Score: < 1 } ? grade.Remarks : [],
             ShowsAnswer = card.IsRevealed && !isAnswerRedundant && card.Item.CanBeAnswered,
