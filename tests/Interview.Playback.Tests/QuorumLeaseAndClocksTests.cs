@@ -96,7 +96,7 @@ public sealed class QuorumLeaseAndClocksTests
         var (story, scenario, settings) = Parse($"logical-clocks?{query}");
 
         var hint = story.Challenges.Single(challenge => challenge.Id == id)
-            .FindHint(settings, SettingWords.None, next => scenario.Run(next, 1), selection);
+            .FindHint(settings, next => scenario.Run(next, 1), selection);
 
         Assert.Equal(isSolved, hint is null);
     }

@@ -1,7 +1,5 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using Interview.Playback.Narrators;
-using Interview.Playback.Runs;
 using Interview.Playback.Stage;
 using Interview.Questions.Stories;
 using Interview.Simulation.Scenarios;
@@ -40,39 +38,17 @@ public sealed class WidgetDefinition
     internal string GetLabel(DesignOutcome outcome) =>
         Story?.Legend.GetValueOrDefault(outcome.ToString().ToLowerInvariant()) ?? outcome.ToString();
 
-    /// <summary>The story's situations, and then each fix that none of them applies.</summary>
+    /// <summary>The story's situations. A scenario without a story offers its fixes instead.</summary>
     private ImmutableArray<WidgetPreset> CreatePresets()
     {
-        var situations = Story?.Situations ?? [];
-        var covered = situations.Select(situation => Settings.Read(Scenario, situation.Settings).Settings).ToList();
-        var renamer = new RunRenamer(Story);
-        var fixes = Scenario.Fixes
-            .Where(fix => fix.Change.Length > 0 && !covered.Any(settings => Applies(settings, fix)))
-            .Select(fix => new WidgetPreset(renamer.Rewrite(fix.Name), $"{fix.Change}&{fix.Broken}"));
-        return [.. situations.Select(situation => new WidgetPreset(situation.Name, situation.Settings)), .. fixes];
-    }
-
-    /// <summary>Whether the settings make the fix's choices, and move its numbers in the same direction.</summary>
-    private bool Applies(Settings settings, Fix fix)
-    {
-        var broken = Settings.Read(Scenario, fix.Broken).Settings;
-        return UrlQuery.Parse(fix.Change).All(change =>
-            settings.Text(change.Key) == change.First()
-            || MoveInSameDirection(broken.Text(change.Key), settings.Text(change.Key), change.First()));
-    }
-
-    private static bool MoveInSameDirection(string original, string first, string second)
-    {
-        if (ParseNumber(original) is not { } start)
+        if (Story is not null)
         {
-            return false;
+            return [.. Story.Situations.Select(situation => new WidgetPreset(situation.Name, situation.Settings))];
         }
 
-        return start.CompareTo(ParseNumber(first)) == start.CompareTo(ParseNumber(second));
+        var fixes = Scenario.Fixes.Where(fix => fix.Change.Length > 0);
+        return [.. fixes.Select(fix => new WidgetPreset(fix.Name, $"{fix.Change}&{fix.Broken}"))];
     }
-
-    private static decimal? ParseNumber(string text) =>
-        decimal.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : null;
 
     private ImmutableArray<WidgetControl> CreateControls()
     {

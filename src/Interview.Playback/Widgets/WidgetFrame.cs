@@ -65,7 +65,7 @@ public sealed record WidgetFrame
     /// <summary>The name of each step that the player goes through. A step's name may be empty.</summary>
     public IReadOnlyList<string> Steps { get; init; } = [];
 
-    /// <summary>For each challenge, what's still missing, or null if it's solved.</summary>
+    /// <summary>For each challenge, what's still missing: empty before it's set up, and null once solved.</summary>
     public required IReadOnlyList<string?> ChallengeHints { get; init; }
 
     /// <summary>Computes the frame for some settings.</summary>
@@ -108,8 +108,7 @@ public sealed record WidgetFrame
             SuggestedSetting = result.SuggestedSetting,
             MainControls = result.MainControls,
             Steps = [.. played.Moments.Select(moment => Rename(moment.Name))],
-            ChallengeHints =
-                [.. widget.Challenges.Select(goal => goal.FindHint(settings, widget.Words, getRun, result.Selection))],
+            ChallengeHints = [.. widget.Challenges.Select(goal => goal.FindHint(settings, getRun, result.Selection))],
         };
 
         string Rename(string text) => rename?.Invoke(text) ?? text;

@@ -8,6 +8,7 @@ namespace Interview.Playback.Widgets;
 public sealed class WidgetModel
 {
     private const int MaxMainControls = 4;
+    private const int MaxPresets = 4;
 
     /// <summary>Lays out a widget.</summary>
     /// <param name="definition">The scenario's widget.</param>
@@ -24,7 +25,8 @@ public sealed class WidgetModel
         PageUrl = $"/scenarios/{definition.Scenario.Id}";
         Query = settings.Query;
         Assumptions = definition.Story?.Assumptions;
-        Presets = [.. (presets ?? definition.Presets).Select(preset => preset with { Query = Read(preset).Query })];
+        var offered = (presets ?? definition.Presets).Take(MaxPresets);
+        Presets = [.. offered.Select(preset => preset with { Query = Read(preset).Query })];
 
         var shown = (presets ?? []).Select(Read).Append(settings).ToList();
         Controls = [.. definition.Controls.Select(control => control.Including(shown))];
@@ -72,7 +74,7 @@ public sealed class WidgetModel
         }
     }
 
-    /// <summary>The presets, each with all of its settings.</summary>
+    /// <summary>The presets in view, each with all of its settings.</summary>
     public ImmutableArray<WidgetPreset> Presets { get; }
 
     public ImmutableArray<WidgetControl> Controls { get; }

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using Interview.Simulation.Scenarios;
 using Interview.Simulation.Scenarios.Drills;
 
@@ -30,31 +29,19 @@ public sealed record Challenge(
         string.Join('&', FixedSettings.Select(setting => $"{setting.Name}={Solution.Text(setting.Name)}"));
 
     /// <summary>Describes the first unmet requirement, or returns null if the challenge is solved.</summary>
+    /// <remarks>The hint is empty until the settings match <see cref="Setup"/>, which one click applies.</remarks>
     /// <param name="settings">The learner's settings.</param>
-    /// <param name="words">The labels of the settings.</param>
     /// <param name="run">Runs the scenario.</param>
     /// <param name="selection">What the learner selected in the picture.</param>
-    public string? FindHint(
-        Settings settings, SettingWords words, Func<Settings, ScenarioRun> run, string selection = "")
+    public string? FindHint(Settings settings, Func<Settings, ScenarioRun> run, string selection = "")
     {
-        var changed = FixedSettings.FirstOrDefault(
-            setting => settings.Text(setting.Name) != Solution.Text(setting.Name));
-        if (changed is null)
+        if (FixedSettings.Any(setting => settings.Text(setting.Name) != Solution.Text(setting.Name)))
         {
-            return Conditions.FirstOrDefault(condition => !condition.IsMet(settings, run, selection))?.Hint;
+            return "";
         }
 
-        var name = words.NameOf(changed);
-        var value = Solution.Text(changed.Name);
-        return changed switch
-        {
-            Switch => $"Turn “{name}” {value}.",
-            OneOf => $"Set “{name}” to “{words.ValueOf(changed, value)}”.",
-            _ => string.Create(CultureInfo.InvariantCulture, $"Set “{name}” to {ParseNumber(value):#,0.######}."),
-        };
+        return Conditions.FirstOrDefault(condition => !condition.IsMet(settings, run, selection))?.Hint;
     }
-
-    private static decimal ParseNumber(string text) => decimal.Parse(text, CultureInfo.InvariantCulture);
 }
 
 public delegate FactValue ChallengeValueGetter(Settings settings, ScenarioRun run, string selection);

@@ -38,13 +38,13 @@ internal static class WidgetChecks
 
         foreach (var challenge in story.Challenges)
         {
-            if (challenge.FindHint(challenge.Solution, SettingWords.None, Run, challenge.SolutionSelection) is { } hint)
+            if (challenge.FindHint(challenge.Solution, Run, challenge.SolutionSelection) is { } hint)
             {
                 faults.Add(challenge.Line, $"The solution doesn't solve \"{challenge.Id}\": {hint}", "Correct it.");
             }
 
-            var start = Settings.Read(scenario, $"{challenge.Setup}&{story.Situations[0].Settings}").Settings;
-            if (challenge.FindHint(start, SettingWords.None, Run) is null)
+            var start = Settings.Read(scenario, $"{challenge.Setup}&{story.Defaults}").Settings;
+            if (challenge.FindHint(start, Run) is null)
             {
                 faults.Add(challenge.Line, $"\"{challenge.Id}\" is solved from the start.", "Add a requirement.");
             }

@@ -110,7 +110,7 @@ public sealed class SteeringTests(Chromium chromium, AppProcess app) : BrowserTe
     {
         await Page.GotoAsync($"/scenarios/{scenario}");
         await Page.UntilReady();
-        if (await Page.Locator(".scenario-lead [href^='/sandbox']").IsVisibleAsync())
+        if (await Page.Locator(".take-control [href^='/sandbox']").IsVisibleAsync())
         {
             await Page.GetByRole(AriaRole.Link, new() { Name = "Play", Exact = true }).ClickAsync();
             await Expect(Page.Locator("scenario-stage")).ToBeFocusedAsync();

@@ -104,7 +104,7 @@ public sealed class WidgetPageTests(Chromium chromium, AppProcess app) : Browser
     public async Task A_challenge_can_be_set_up_and_stays_completed()
     {
         await Page.GotoAsync("/scenarios/lost-update");
-        await Page.GetByRole(AriaRole.Button, new() { Name = "Set it up" }).ClickAsync();
+        await Page.GetByRole(AriaRole.Link, new() { Name = "Set it up" }).ClickAsync();
         await Expect(Page.Locator("[type=number][name=clients]")).ToHaveValueAsync("4");
 
         await Page.Locator("[name=style][value=atomic-increment]").CheckAsync();

@@ -35,7 +35,7 @@ internal static class ScenarioPages
     public static async Task<IHtmlDocument> TakeControl(this HttpClient browser, string link)
     {
         var page = await browser.Page($"/scenarios/{link}");
-        var hasSandbox = page.QuerySelector(".scenario-lead [href^='/sandbox']") is not null;
+        var hasSandbox = page.QuerySelector(".take-control [href^='/sandbox']") is not null;
         return await browser.Follow(page, hasSandbox ? ["Play", "Take control"] : ["Take control"]);
     }
 

@@ -29,7 +29,7 @@ class SandboxStage extends HTMLElement {
     this.onkeydown = (event) => this.#key(event);
     this.addEventListener("toggle", () => this.redraw(), true);
     this.leaving = new AbortController();
-    const unclaimed = (event) => event.target.matches("body, main, h1") && this.#key(event);
+    const unclaimed = (event) => event.target.matches("body, main") && this.#key(event);
     document.addEventListener("keydown", unclaimed, { signal: this.leaving.signal });
   }
 
@@ -169,7 +169,8 @@ class SandboxStage extends HTMLElement {
     const { key, target: element } = event;
     if (event.ctrlKey || event.metaKey || event.altKey || element.matches(".sb-save input, .sb-text")) return;
     const target = targetOf(element);
-    const takesDigits = this.contains(element) || document.documentElement.dataset.singleKeys !== "off";
+    const isInUse = this.contains(element) && !element.matches("h1"); // following a link puts the focus on the heading
+    const takesDigits = isInUse || document.documentElement.dataset.singleKeys !== "off";
     const isServer = /^[1-9]$/.test(key) && key <= this.moment?.members && takesDigits;
     if (key === "Enter" && target) this.tap(target);
     else if (key.toLowerCase() === (target?.node === undefined ? "d" : "t") && target) this.hold(target);

@@ -1,4 +1,5 @@
 // The page around a scenario's stage. Each choice is a link: this only keeps the parts of the page at the stage's step.
+import { locatePointer } from "../stage/paint.js";
 
 const refreshMs = 120; // who steps on quickly needs no choices in between
 
@@ -167,10 +168,12 @@ class ScenarioPage extends HTMLElement {
   }
 
   // In a story, a tap on a node begins a run of one's own.
-  #nodeAt({ target, clientX, clientY }) {
-    const floor = this.querySelector("[data-takes-over]") && target.closest(".floor")?.getBoundingClientRect();
-    return floor && [...this.#places].find(([, { at: [x, y], reach: [rx, ry] }]) =>
-      Math.abs(clientX - floor.x - x) <= rx && Math.abs(clientY - floor.y - y) <= ry)?.[0];
+  #nodeAt(event) {
+    const floor = this.querySelector("[data-takes-over]") && event.target.closest(".floor");
+    if (!floor) return undefined;
+    const [pointerX, pointerY] = locatePointer(floor, event);
+    return [...this.#places].find(([, { at: [x, y], reach: [rx, ry] }]) =>
+      Math.abs(pointerX - x) <= rx && Math.abs(pointerY - y) <= ry)?.[0];
   }
 
   #submit(form) {

@@ -93,9 +93,23 @@ export function listSayings(picture) {
 
 // Returns the size of a picture, after making its frame as tall as its painter needs.
 export function measure(svg, painter, picture) {
-  const height = painter?.getMinHeight?.(picture, svg.getBoundingClientRect().width) ?? 0;
+  const height = painter?.getMinHeight?.(picture, getSize(svg).width) ?? 0;
   svg.parentElement.style.setProperty("--picture-height", `${Math.ceil(height)}px`);
-  return svg.getBoundingClientRect();
+  return getSize(svg);
+}
+
+// A large screen magnifies the widget, and a picture is drawn in the pixels before that.
+function getSize(element) {
+  const { width, height } = element.getBoundingClientRect();
+  const zoom = element.currentCSSZoom ?? 1;
+  return new DOMRect(0, 0, width / zoom, height / zoom);
+}
+
+// Returns where a pointer is in an element, in the picture's own pixels.
+export function locatePointer(element, { clientX, clientY }) {
+  const { x, y } = element.getBoundingClientRect();
+  const zoom = element.currentCSSZoom ?? 1;
+  return [(clientX - x) / zoom, (clientY - y) / zoom];
 }
 
 export const prefersReducedMotion = () => document.documentElement.dataset.motion === "reduced"

@@ -1,6 +1,6 @@
 // Steering on the stage. Each node, each message in flight, and a cut that's possible is a button over the picture.
 // They only press the links in the list of choices, so pointer, touch, and keyboard all make the same runs.
-import { clamp, color, dashed, line, mix, tip, widthOf, write } from "./paint.js";
+import { clamp, color, dashed, line, locatePointer, mix, tip, widthOf, write } from "./paint.js";
 
 const holdMs = 450;
 const faults = ["crash", "restart"];
@@ -208,23 +208,18 @@ export class Touch {
     menu?.remove();
   }
 
-  #point({ clientX, clientY }) {
-    const { x, y } = this.#layer.getBoundingClientRect();
-    return [clientX - x, clientY - y];
-  }
-
   // Holding a message delays it. A swipe begins where nothing is.
   #press(event) {
     const { message } = event.target.dataset;
     this.#isSpent = false;
-    this.#slash = event.target === this.#layer && event.button === 0 ? [this.#point(event)] : null;
+    this.#slash = event.target === this.#layer && event.button === 0 ? [locatePointer(this.#layer, event)] : null;
     const [delay] = this.#moves((move) => move.kind === "delay" && move.message === message);
     if (delay) this.#timer = setTimeout(() => { this.#isSpent = true; delay.click(); }, holdMs);
   }
 
   #swipe(event) {
     if (this.#slash) {
-      this.#slash.push(this.#point(event));
+      this.#slash.push(locatePointer(this.#layer, event));
       this.#stage.draw();
     }
   }

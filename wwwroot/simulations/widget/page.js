@@ -55,7 +55,7 @@ async function refresh(url, signal) {
     return;
   }
 
-  for (const part of findAll(document.body, "#notices, #numbers, #events, #embed-link")) {
+  for (const part of findAll(document.body, "#notices, #take-control, #numbers, #events, #embed-link")) {
     part.hidden = !response?.ok; // They'd describe other settings.
     if (response?.page) {
       patch(part, response.page);

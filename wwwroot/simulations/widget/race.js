@@ -209,7 +209,7 @@ export class RaceBoard {
       return; // In the new order, its client stops before sending it.
     }
 
-    const offset = drag.startTop + drag.y - drag.startY - card.offsetTop;
+    const offset = drag.startTop + (drag.y - drag.startY) / (card.currentCSSZoom ?? 1) - card.offsetTop;
     card.toggleAttribute("data-dragged", drag.phase === "dragging");
     card.style.translate = drag.phase === "dragging" ? `0 ${offset}px` : "";
 

@@ -1,6 +1,5 @@
 // @ts-check
 // Writes a widget's state into the elements that the server rendered.
-import { applyChange } from "./frames.js";
 
 /**
  * @typedef {import("./frames.js").Frame} Frame
@@ -148,8 +147,7 @@ export function showMainControls(root, names) {
 export function showChallenges(root, frame) {
   findAll(root, ".widget-challenge").forEach((challenge, index) => {
     const hint = frame.challengeHints[index];
-    const setup = find(challenge, "[data-change]");
-    setup.hidden = applyChange(frame.query, setup.dataset.required) === applyChange(frame.query);
+    find(challenge, "[data-change]").hidden = hint !== "";
     challenge.toggleAttribute("data-solved", hint === null);
     find(challenge, "[name=settings]").setAttribute("value", frame.query);
     showSpans(find(challenge, "p"), [{ text: hint ?? `Solved. ${challenge.dataset.lesson}` }]);

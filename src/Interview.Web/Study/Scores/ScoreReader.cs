@@ -29,7 +29,7 @@ internal sealed class ScoreReader(
             where readTimes.ContainsKey(id)
             select new ScoreRow(ScoreKind.Challenge, id, dayOf(readTimes[id]), readTimes[id])
             {
-                Title = challenge.Goal,
+                Title = $"{ScenarioTitle.Parse(story.Title).Name}: {challenge.Goal}",
             };
         return day.AnswerScores
             .Add(await interviews.ListForUser(day.User, cancel), dayOf)

@@ -31,7 +31,7 @@ public sealed class ChallengeProgressTests(App app)
         var card = (await _browser.Page("/scenarios")).QuerySelector($"li:has(> a[href='{Url}'])")!;
         Assert.Equal("Solved", card.Read(".kept"));
         var row = Assert.Single((await _browser.Page("/progress")).QuerySelectorAll($".score-row[href='{Url}']"));
-        Assert.Equal((Challenge.Goal, "Solved"), (row.Read("small"), row.Read(".figure")));
+        Assert.Equal(($"Quorums: {Challenge.Goal}", "Solved"), (row.Read("small"), row.Read(".figure")));
         Assert.NotNull((await _browser.Page("/bookmarks")).QuerySelector("main a.primary[href='/questions']"));
     }
 
