@@ -21,7 +21,7 @@ public static class ScenarioLink
     }
 
     /// <summary>Gets the URL of a link's run. It spells out the defaults, because a bare URL opens a preset.</summary>
-    internal static string GetUrl(string link)
+    public static string GetUrl(string link)
     {
         if (ScenarioCatalog.Find(link) is { } scenario)
         {

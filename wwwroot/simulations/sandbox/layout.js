@@ -14,10 +14,12 @@ export function layOut(moment, width, height, hasLogs = true) {
   const wide = Math.min(high * 1.3, center[0] - r - 14);
   const put = (id) => {
     const turn = (id / members - 0.25) * 2 * Math.PI;
-    const row = id - members - (nodes.length - members - 1) / 2;
-    return id < members
-      ? [center[0] + wide * Math.cos(turn), center[1] + high * Math.sin(turn)]
-      : [center[0], center[1] + row * (isNarrow ? 28 : 38)];
+    if (id < members) return [center[0] + wide * Math.cos(turn), center[1] + high * Math.sin(turn)];
+
+    // Clients stay clear of the links if the corner has room for them.
+    const clients = nodes.length - members;
+    if (!isNarrow && clients <= 2) return [Math.max(62, center[0] - wide - 20), 20 + (id - members) * 33];
+    return [center[0], center[1] + (id - members - (clients - 1) / 2) * (isNarrow ? 28 : 38)];
   };
   const way = ({ from, to, sent, due, held, delay }) => {
     const waited = delay ? Math.max(0, Math.min(at - held, delay)) : 0;

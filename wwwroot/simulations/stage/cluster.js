@@ -134,7 +134,7 @@ function islands(scene) {
     const fill = members.filter(scene.isRound).map((name) => tintOf(scene, scene.nodes.get(name).text)).find(Boolean) ?? color.soft;
     const ys = members.map((name) => scene.at(name)[1]);
     const [top, bottom] = [Math.max(2, Math.min(...ys) - scene.r - 26), Math.min(floor - 2, Math.max(...ys) + scene.r + 56)];
-    const jags = Array.from({ length: 13 }, (_, jag) => `${right + gap / 2 + (jag % 2 ? -1 : 1) * (small ? 4 : 11)} ${mix(top, bottom, jag / 12)}`);
+    const jags = Array.from({ length: 13 }, (_, jag) => `${right + gap / 2 + (jag % 2 ? -1 : 1) * (small ? 4 : 11)} ${mix(top + (small ? 0 : 36), bottom, jag / 12)}`);
     return ["g", { opacity: apart }, box(left, top, right - left, bottom - top, { rx: 22, fill, "fill-opacity": 0.1 }),
       index + 1 < sides.length && saying(`${members.join(", ")} can't reach the others`,
         ["path", { d: `M${jags.join("L")}`, fill: "none", stroke: color.wrong, "stroke-width": 3, "stroke-linejoin": "round" }],
@@ -286,7 +286,7 @@ function arrows(scene) {
   return [...scene.arrows.values()].filter(({ label }) => label).map(({ node: from, target, label, isWrong }) => {
     const [along, stroke] = [way(scene, from, target), isWrong ? color.wrong : color.soft];
     return saying(`${from} ${label} ${target}`, path(along, 1, stroke, 2.5, label.startsWith("wait") ? dashed : {}), tip(along(0.95), along(1), stroke),
-      text(...along(label.startsWith("wait") ? 0.22 : 0.45), label, { size: scene.size - 1, fill: stroke, anchor: "middle", halo: true }));
+      pill(along(label.startsWith("wait") ? 0.22 : 0.45), label, stroke, scene.size - 1.5));
   });
 }
 

@@ -44,7 +44,8 @@ function createLayout(picture, w, h) {
   const isColumn = needsColumn(picture, w);
   const count = picture.steps.length;
   const endLength = isColumn ? 24 : getEndLength(w);
-  const [from, to] = isColumn ? [4, h - 4 - (picture.notice.length ? 40 : 0)] : [10, w - 10];
+  const margin = w < 640 ? 10 : 20;
+  const [from, to] = isColumn ? [4, h - 4 - (picture.notice.length ? 40 : 0)] : [margin, w - margin];
   const pitch = (to - from - 2 * endLength - 16) / count;
   const [width, height] = isColumn
     ? [Math.min(170, w / 2 - 34), Math.min(52, pitch - 16)]

@@ -1,4 +1,5 @@
 using Interview.Questions;
+using Interview.Questions.Checking;
 using Interview.Questions.Kinds.Code;
 using Interview.Questions.Mocks;
 using Interview.Simulation.Scenarios;
@@ -26,7 +27,7 @@ internal static class MockRelatedContent
         {
             if (ScenarioCatalog.Find(GetScenarioName(run)) is { } scenario)
             {
-                yield return (scenario.Title, $"/scenarios/{run}");
+                yield return (scenario.Title, ScenarioLink.GetUrl(run));
             }
         }
 
