@@ -83,13 +83,15 @@ function arrow(scene, message, { bars, marks, lanes }) {
       : pill([clamp(tx, half, scene.w - half), ty], words, ink, size - 1.5))];
 }
 
-function mark(scene, { lane, at, name, text: words, look, hue: owner, known = at }, lanes) {
+function mark(scene, { lane, at, name, text: words, look, hue: owner, known = at }, { lanes, arrows }) {
   const { size, small } = scene;
   const [x, y] = [scene.x(at), scene.middle(lane)];
   const ink = inkOf(look, scene.isNew(known) && !name ? color.lit : hue(owner));
   const [half, wide] = [widthOf(words, size) / 2 + 4, widthOf(name, size) / 2 + 12];
   const [middle, away] = [clamp(x, half, scene.w - half), Math.max(scene.thick / 2, name ? size * 0.9 : 0) + size * 0.7];
-  const place = words && [y + away, y - away].find((one) => scene.isFree(middle, one, half));
+  const isNear = (end, other, when) => end === lane && other > lane && Math.abs(scene.x(when) - middle) < half;
+  const hasArrowBelow = !scene.isStacked && arrows.some((one) => isNear(one.from, one.to, one.leaves) || isNear(one.to, one.from, one.arrives));
+  const place = words && (hasArrowBelow ? [y - away, y + away] : [y + away, y - away]).find((one) => scene.isFree(middle, one, half));
   return sayingAt(at, (name || words) && `${lanes[lane]}: ${[name, words].filter(Boolean).join(", ")}`,
     name ? pill([clamp(x, wide, scene.w - wide), y], name, look === "faint" ? color.soft : ink, size) : ["circle", { cx: x, cy: y, r: small ? 4.5 : 6, fill: ink, stroke: color.stage, "stroke-width": 1.5 }],
     place && text(middle, place, words,
@@ -130,7 +132,7 @@ export function draw(picture, now, view) {
   const hasBegun = (when) => when <= now + soon;
   const bars = picture.bars.filter((one) => hasBegun(one.from)).map((one) => bar(scene, one, lanes));
   const zones = picture.zones.filter((one) => hasBegun(one.from) && now >= (one.known ?? -Infinity) - soon).map((one) => zone(scene, one));
-  const marks = picture.marks.filter((one) => hasBegun(one.known ?? one.at)).toReversed().map((one) => mark(scene, one, lanes)).toReversed();
+  const marks = picture.marks.filter((one) => hasBegun(one.known ?? one.at)).toReversed().map((one) => mark(scene, one, picture)).toReversed();
   const arrows = picture.arrows.filter((one) => one.look !== "none" && (one.known === undefined ? one.leaves < now - soon || hasBegun(one.arrives) : hasBegun(one.known)))
     .toReversed().map((one) => arrow(scene, one, picture)).toReversed();
   return [

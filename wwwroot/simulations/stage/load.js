@@ -26,7 +26,7 @@ function readings({ x, now, drawnUntil, w, left, small, size, format }, curves, 
   const limit = curves.find((curve) => curve.kind === "limit");
   const read = curves.map((curve) => ({ ...curve, value: valueAt(curve, now) })).sort((one, other) => other.value - one.value);
   const isInside = small || x(now) < x(drawnUntil) - 1;
-  const room = size + (small ? 4 : 7);
+  const room = size + (small ? 4 : 9);
   const heights = read.reduce((all, { value }) => [...all, Math.max(y(value) - (isInside ? 10 : 0), (all.at(-1) ?? top - room + 4) + room)], [])
     .map((height, index) => Math.min(height, base - (isInside ? 10 : 4) - (read.length - 1 - index) * room));
   return read.map(({ kind, name, value }, index) => {
