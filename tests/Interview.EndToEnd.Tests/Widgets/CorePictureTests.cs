@@ -12,7 +12,8 @@ public sealed class CorePictureTests(Chromium chromium, AppProcess app) : Widget
     [InlineData("two-phase-commit", "Make Payments vote no", "Payments votes no")]
     [InlineData("ring", "Add a server", "S5 takes 42%")]
     [InlineData("ring", "Remove S3", "S3 hands over")]
-    [InlineData("circuit-breaker", "Make Reviews hang", "Checkout stalls")]
+    [InlineData("circuit-breaker?breaker=none&rate=10&threads=40&timeout=10&outage=0", "Make Reviews hang",
+        "Checkout stalls")]
     [InlineData("saga", "Car: make it fail", "cancels the hotel, then the flight")]
     [InlineData("gossip", "Crash node 6", "With 1 node down")]
     [InlineData("raft-election", "Crash S1", "wins the election for term 2")]

@@ -45,6 +45,21 @@ public sealed class SandboxTests(Chromium chromium, AppProcess app) : BrowserTes
     }
 
     [Fact]
+    public async Task The_link_from_a_scenario_keeps_its_run_and_a_key_then_counts_once()
+    {
+        await Page.GotoAsync("/scenarios/raft-election?view=cluster&servers=7");
+        await Page.UntilReady();
+        await Button("Crash S7").ClickAsync();
+
+        await Page.Locator(".take-control a[href*='c6']").ClickAsync();
+        await Expect(Button("S7, down. Restart")).ToBeVisibleAsync();
+        await Expect(Page.GetByRole(AriaRole.Heading, new() { Level = 1 })).ToBeFocusedAsync();
+        await Page.Keyboard.PressAsync("1");
+
+        await Expect(Button("S1, down. Restart")).ToBeVisibleAsync();
+    }
+
+    [Fact]
     public async Task On_a_desktop_the_rules_are_beside_the_stage()
     {
         await Page.GotoAsync("/sandbox");

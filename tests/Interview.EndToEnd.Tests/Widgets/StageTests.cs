@@ -44,7 +44,7 @@ public sealed class StageTests(Chromium chromium, AppProcess app) : BrowserTest(
     {
         await Page.EmulateMediaAsync(new() { ReducedMotion = ReducedMotion.NoPreference });
         await Page.Clock.InstallAsync();
-        await PlayStepByStep("/scenarios/quorum");
+        await PlayStepByStep("/scenarios/quorum?w=1&r=1");
         await Expect(Page.Locator("[data-playing]")).ToBeVisibleAsync();
 
         await Page.Clock.RunForAsync(70_000);

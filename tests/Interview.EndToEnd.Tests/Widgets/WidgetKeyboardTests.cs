@@ -8,7 +8,7 @@ public sealed class WidgetKeyboardTests(Chromium chromium, AppProcess app) : Wid
     [Fact]
     public async Task Keys_set_the_quorums_and_toggle_a_replica_that_keeps_the_focus()
     {
-        await Open("/scenarios/quorum");
+        await Open("/scenarios/quorum?w=1&r=1");
 
         await GetSlider("w").FocusAsync();
         await Press("ArrowRight", "Tab", "ArrowRight");

@@ -38,7 +38,7 @@ public sealed class WidgetMouseTests(Chromium chromium, AppProcess app) : Widget
     [Fact]
     public async Task A_drag_keeps_the_nodes_that_it_does_not_change_and_ends_in_the_link()
     {
-        await Open("/scenarios/quorum");
+        await Open("/scenarios/quorum?w=1&r=1");
         var nodes = await Page.EvaluateHandleAsync("""
             [".widget-hint", "span[data-hue='1']", "[data-name=r] b", "[data-says^=S1] text"]
                 .map(selector => document.querySelector(selector).firstChild)

@@ -28,7 +28,7 @@ public sealed class WidgetPageTests(Chromium chromium, AppProcess app) : Browser
                 return { ok: true, json: () => frames };
             };
             """);
-        await Page.GotoAsync("/scenarios/quorum");
+        await Page.GotoAsync("/scenarios/quorum?w=1&r=1");
         await WriteQuorum.PressAsync("ArrowRight");
         await WriteQuorum.PressAsync("ArrowRight");
         await Expect(Widget).ToHaveAttributeAsync("data-outcome", "holds");
@@ -44,7 +44,7 @@ public sealed class WidgetPageTests(Chromium chromium, AppProcess app) : Browser
     {
         Visitor.ExpectLostServer();
         await Page.RouteAsync(FramesUrl, route => route.AbortAsync());
-        await Page.GotoAsync("/scenarios/quorum");
+        await Page.GotoAsync("/scenarios/quorum?w=1&r=1");
 
         await WriteQuorum.PressAsync("End");
         await Expect(Page.Locator(".widget-status")).ToContainTextAsync("can't reach the server");
@@ -78,7 +78,7 @@ public sealed class WidgetPageTests(Chromium chromium, AppProcess app) : Browser
     {
         await using var context = await Visitor.Context.Browser!.NewContextAsync(new() { JavaScriptEnabled = false });
         var page = await context.NewPageAsync();
-        await page.GotoAsync(new Uri(App.Address, "/scenarios/quorum").ToString());
+        await page.GotoAsync(new Uri(App.Address, "/scenarios/quorum?w=1&r=1").ToString());
 
         await page.Locator("[name=w]").FillAsync("3");
         await page.GetByRole(AriaRole.Button, new() { Name = "Show the result" }).ClickAsync();
@@ -90,7 +90,7 @@ public sealed class WidgetPageTests(Chromium chromium, AppProcess app) : Browser
     [Fact]
     public async Task A_control_is_hidden_while_it_has_no_effect()
     {
-        await Page.GotoAsync("/scenarios/backlog");
+        await Page.GotoAsync("/scenarios/backlog?bounded=off");
         await Expect(Widget).ToHaveAttributeAsync("data-swept", "");
         var limit = Page.Locator("[data-name=bound]");
         await Expect(limit).ToBeHiddenAsync();

@@ -30,7 +30,7 @@ public sealed class WidgetTouchTests(Chromium chromium, AppProcess app) : Widget
     [Fact]
     public async Task A_tap_takes_down_a_replica_and_a_drag_raises_the_write_quorum()
     {
-        await Open("/scenarios/quorum");
+        await Open("/scenarios/quorum?w=1&r=1");
 
         await GetTarget("S2").TapAsync();
         await Expect(GetTarget("S2 down")).ToBeVisibleAsync();

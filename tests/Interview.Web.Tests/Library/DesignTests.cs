@@ -27,7 +27,7 @@ public sealed class DesignTests(DesignTests.DesignedApp app) : IClassFixture<Des
         Assert.Equal(3, page.QuerySelectorAll("figure.flow .wide .node").Length);
         Assert.Equal(
             ["Mid-level", "Senior", "Staff"], page.QuerySelectorAll("dl dt").Select(level => level.TextContent));
-        Assert.NotNull(page.QuerySelector("main a.button[href='/scenarios/quorum']"));
+        Assert.NotNull(page.QuerySelector("main a.button[href^='/scenarios/quorum?n=3&w=1&r=1']"));
     }
 
     [Fact]

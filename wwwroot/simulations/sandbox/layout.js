@@ -18,7 +18,8 @@ export function layOut(moment, width, height, hasLogs = true) {
 
     // Clients stay clear of the links if the corner has room for them.
     const clients = nodes.length - members;
-    if (!isNarrow && clients <= 2) return [Math.max(62, center[0] - wide - 20), 20 + (id - members) * 33];
+    const hasCorner = clients <= 2 && width >= (members > 5 ? 840 : 600);
+    if (hasCorner) return [Math.max(62, center[0] - wide - 20), 20 + (id - members) * 33];
     return [center[0], center[1] + (id - members - (clients - 1) / 2) * (isNarrow ? 28 : 38)];
   };
   const way = ({ from, to, sent, due, held, delay }) => {

@@ -79,7 +79,7 @@ internal sealed class EventTimeNarrator : Narrator
     private Arrow CreateLateArrow()
     {
         var plays = Item.FormatCount(Minutes[0].Delayed);
-        var arrow = new Arrow(TrainLane, 0, Model.Exit, Model.Exit, $"{plays}, in time");
+        var arrow = new Arrow(TrainLane, 0, Model.Exit, Model.Exit, $"{plays}, in time") { Hue = 0 };
         return Minutes[0].Fate switch
         {
             PlayFate.Misplaced =>

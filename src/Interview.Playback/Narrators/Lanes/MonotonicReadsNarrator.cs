@@ -75,6 +75,7 @@ internal sealed class MonotonicReadsNarrator : LanesNarrator
             Reads.Select(runEvent => CreateArrow(runEvent, look: IsDrop(runEvent) ? SceneStyle.Wrong : null)));
         picture.Marks.AddRange(Reads.Select(read => CreateAnswerMark(read.Cause!)));
         picture.Marks.AddRange(Reads.Select(CreateReadMark));
+        picture.Marks.AddRange(ListForwardMarks());
         picture.Bars.AddRange(
             GetEvents(TraceEventKind.Crash)
                 .Select(runEvent => new Bar(GetLane(runEvent), GetX(runEvent), End, "down", Look: SceneStyle.Paused)));
@@ -138,6 +139,13 @@ internal sealed class MonotonicReadsNarrator : LanesNarrator
         SceneStyle? look = IsDrop(read) ? SceneStyle.Wrong : null;
         return new Mark(BrowserLane, GetX(read), $"{GetCount(read)}", "", look, GetHue(read.Cause!));
     }
+
+    /// <summary>A replica's message that answers no read passes it on to the other replica.</summary>
+    private IEnumerable<Mark> ListForwardMarks() =>
+        from lane in new[] { ReplicaALane, ReplicaBLane }
+        from send in GetEvents(TraceEventKind.Send, Lanes[lane].Id)
+        where Reads.All(read => read.Cause!.Number != send.Number)
+        select new Mark(lane, GetX(send), "", "forwards", Hue: GetHue(send));
 
     private string DescribeLag(string setting) =>
         GetInt(setting) == 0 ? "up to date" : $"{Prose.FormatTime(GetInt(setting))} behind";

@@ -94,7 +94,7 @@ internal sealed class FeedFanOutNarrator : Narrator
     {
         { Lookups: 0 } => "Copying every post",
         { Inserts: 0 } => "Looking up every account",
-        _ => "Mixing copies and lookups",
+        _ => "The hybrid",
     };
 
     private string DescribeCheapestDelivery()

@@ -41,7 +41,7 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
         Assert.Equal("3 of 4 points", Headline(page));
         Assert.Equal("Weakest: Explain (0 of 1).", page.QuerySelector(".report-head .lead")!.TextContent);
         Assert.Equal("replication", page.QuerySelector(".next form [name=module]")!.GetAttribute("value"));
-        Assert.NotNull(page.QuerySelector(".next a[href='/scenarios/quorum']"));
+        Assert.NotNull(page.QuerySelector(".next a[href^='/scenarios/quorum?n=3&w=1&r=1']"));
     }
 
     [Fact]
