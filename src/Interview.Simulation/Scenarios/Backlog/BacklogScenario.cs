@@ -39,13 +39,14 @@ internal sealed class BacklogScenario : IScenario
     /// <inheritdoc/>
     public ImmutableArray<Parameter> Parameters { get; } =
     [
-        new WholeNumber(Rate, "Arrivals in the burst", "Messages that arrive per second.", "messages/s", 1, 500, 200),
         new WholeNumber(
-            Capacity, "Capacity", "Messages that the workers finish each second.", "messages/s", 10, 500, 100),
+            Rate, "Arrivals in the burst", "Messages that arrive per second.", "messages/s", 1, 10_000, 200),
+        new WholeNumber(
+            Capacity, "Capacity", "Messages that the workers finish each second.", "messages/s", 10, 10_000, 100),
         new WholeNumber(Burst, "Burst duration", "How long messages arrive at that rate.", "seconds", 0, 300, 60),
         new WholeNumber(
-            Later, "Arrivals after the burst", "Messages that arrive per second after the burst.", "messages/s", 0, 500,
-            50),
+            Later, "Arrivals after the burst", "Messages that arrive per second after the burst.", "messages/s", 0,
+            10_000, 50),
         new Switch(Bounded, "Bounded queue", "The queue rejects messages when it is full.", false),
         new WholeNumber(
             Bound, "Bound", "How many messages a bounded queue holds.", "messages", 0, 100_000, 500),

@@ -28,7 +28,7 @@ public sealed class FailoverLossScenario : IPlayableScenario
         new WholeNumber(
             Rate, "Write rate", "How many writes a second the leader acknowledges.", "writes/s", 10, 5000, 1000),
         new DecimalNumber(
-            Lag, "Lag", "The lag of a replica that the leader doesn't wait for.", "s", 0, 10, 0.8m),
+            Lag, "Lag", "The lag of a replica that the leader doesn't wait for.", "s", 0, 3600, 0.8m),
         new OneOf(
             Mode, "Replication",
             "When the leader acknowledges: immediately; when one of its two replicas has the write; or when a "
