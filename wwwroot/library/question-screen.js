@@ -155,7 +155,10 @@ class QuestionScreen extends HTMLElement {
 
     this.#pictures.disconnect();
     for (const picture of findAll(this, ".answer-panel:not([data-situation]) :is(.race-board, .widget-picture)")) {
-      this.#pictures.observe(picture);
+      // A comparison's labels are above its pictures, and would scroll out of view.
+      if (!picture.closest(".run-comparison")) {
+        this.#pictures.observe(picture);
+      }
     }
   }
 

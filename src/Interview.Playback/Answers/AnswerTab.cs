@@ -63,13 +63,12 @@ public sealed record AnswerTab(string Label, bool IsCorrect)
             return ListForSettings(question, AnswerSettings.FindCorrectResponse(question)!, tries);
         }
 
-        if (question.Run?.Headline is null)
-        {
-            return [];
-        }
-
-        return [new("", IsCorrect: true) { Run = question.Run.Original }];
+        return FindIllustration(question) is { } illustration ? [illustration] : [];
     }
+
+    /// <summary>Finds the question's own picture, which belongs to no answer. It takes a headline.</summary>
+    public static AnswerTab? FindIllustration(Question question) =>
+        question.Run is { Headline: not null } run ? new("", IsCorrect: true) { Run = run.Original } : null;
 
     private static AnswerTab CreateForOption(
         Question question, ImmutableArray<OptionRun> runs, int index, IReadOnlyList<string> tries)

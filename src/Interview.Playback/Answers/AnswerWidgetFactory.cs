@@ -44,6 +44,7 @@ public sealed class AnswerWidgetFactory(QuestionBank bank, Question question, An
                     "No order gives the term two leaders.",
                     "The term can have two leaders."),
                 RaftLogSetup logs => CreateForLogs(logs),
+                SandboxSetup sandbox => new WidgetModel(ApplyVerdict(CreateFrame(sandbox)), pageUrl: ""),
                 var setup => CreateForScenario((ScenarioSetup)setup),
             };
         }
@@ -63,26 +64,51 @@ public sealed class AnswerWidgetFactory(QuestionBank bank, Question question, An
             return null;
         }
 
-        var actual = (ScenarioSetup)Verdict.Evidence.Setup;
-        var hypothetical = (ScenarioSetup)whatIf.Cases.First(setup => setup.Case == actual.Case);
+        var actual = Verdict.Evidence.Setup;
+        var hypothetical = whatIf.Cases.First(setup => setup.Case == actual.Case);
         return new RunComparison(
             headline.Split('\n')[0],
-            CreateHalf("What happens", actual, hypothetical.Link),
-            CreateHalf(isChosen ? "Your answer would need" : "This answer would need", hypothetical, actual.Link),
-            actual.Url);
+            CreateHalf(RunOwner.WhatHappens.Label, actual, hypothetical),
+            CreateHalf(isChosen ? "Your answer would need" : "This answer would need", hypothetical, actual),
+            (actual as ScenarioSetup)?.Url ?? "");
     }
 
     /// <summary>Creates one picture of a comparison, labeled with the settings in which it differs.</summary>
-    private WidgetModel CreateHalf(string title, ScenarioSetup setup, string otherLink)
+    private WidgetModel CreateHalf(string title, RunSetup setup, RunSetup other)
+    {
+        var (frame, differences) = setup is SandboxSetup sandbox
+            ? (CreateFrame(sandbox), ListDifferences(sandbox, (SandboxSetup)other))
+            : (CreateFrame((ScenarioSetup)setup), ListDifferences((ScenarioSetup)setup, (ScenarioSetup)other));
+        var label = Names.Replace(string.Join(" · ", differences));
+        return new WidgetModel(frame.WithHeadline($"{title}\n{label}") with { Hint = "" }, pageUrl: "");
+    }
+
+    private IEnumerable<string> ListDifferences(ScenarioSetup setup, ScenarioSetup other)
     {
         var (scenario, settings) = ScenarioLink.Read(setup.Link);
-        var otherSettings = ScenarioLink.Read(otherLink).Settings;
+        var otherSettings = ScenarioLink.Read(other.Link).Settings;
         var words = FindStory(scenario).GetSettingWords();
-        var differences = scenario.Parameters
+        return scenario.Parameters
             .Where(parameter => settings.Text(parameter.Name) != otherSettings.Text(parameter.Name))
             .Select(parameter => Describe(words, parameter, settings.Text(parameter.Name)));
-        var label = Names.Replace(string.Join(" · ", differences));
-        return new WidgetModel(CreateFrame(setup).WithHeadline($"{title}\n{label}") with { Hint = "" }, pageUrl: "");
+    }
+
+    private static IEnumerable<string> ListDifferences(SandboxSetup setup, SandboxSetup other)
+    {
+        if (setup.Servers != other.Servers)
+        {
+            yield return Prose.FormatCount(setup.Servers, "server");
+        }
+
+        if (setup.Rule != other.Rule)
+        {
+            yield return setup.CreatePlan().System.Rules.First(rule => rule.Id == setup.Rule).Title;
+        }
+
+        if (setup.Steps != other.Steps)
+        {
+            yield return setup.Steps.Trim().ReplaceLineEndings(", and then ");
+        }
     }
 
     private static string Describe(SettingWords words, Parameter parameter, string value)
@@ -111,6 +137,9 @@ public sealed class AnswerWidgetFactory(QuestionBank bank, Question question, An
         var frame = WidgetFrame.CreateStill(picture, "The servers' logs", rename: Names.Replace);
         return new WidgetModel(ApplyVerdict(frame with { Hint = RaftLogSceneBuilder.Legend }), pageUrl: "");
     }
+
+    private WidgetFrame CreateFrame(SandboxSetup setup) =>
+        WidgetFrame.CreateStill(SandboxScene.Create(setup), "The servers and their logs", rename: Names.Replace);
 
     private WidgetModel CreateForProgram(ProgramSetup setup, RaceRun run)
     {

@@ -220,6 +220,7 @@ public sealed class KeyProof
             ScenarioSetup scenario => scenario.Link,
             HistorySetup => "the history checker",
             ElectionSetup or RaftLogSetup => "the Raft simulator",
+            SandboxSetup => "the sandbox",
             _ => "its program",
         };
         var line = option.Line ?? _run.Line;

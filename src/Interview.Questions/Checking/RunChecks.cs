@@ -19,7 +19,7 @@ internal static class RunChecks
         var needsHeadlines = question is PredictQuestion or not DrillQuestion;
         if (needsHeadlines)
         {
-            problems = problems.Concat(CheckHeadlines(run));
+            problems = problems.Concat(CheckHeadlines(question, run));
         }
 
         var file = QuestionIds.GetFilePath(question.Id);
@@ -60,7 +60,7 @@ internal static class RunChecks
     private static string GetFingerprint(OptionRun option) =>
         string.Concat(option.Cases.Select(setup => setup.GetFingerprint()));
 
-    private static IEnumerable<(string Problem, string Advice)> CheckHeadlines(QuestionRun run)
+    private static IEnumerable<(string Problem, string Advice)> CheckHeadlines(Question question, QuestionRun run)
     {
         var predictions = run.Options.DefaultIfEmpty(run.Original)
             .Where(option => option.Role == OptionRole.Prediction);
@@ -68,9 +68,9 @@ internal static class RunChecks
         {
             yield return ("The run has no headline.", "Add one that states the fact that the question asks about.");
         }
-        else if (run.Answer is { } answer && run.Headline?.Contains(answer, StringComparison.Ordinal) != true)
+        else if (HeadlineValues.FindMissing(question, run) is { } missing)
         {
-            yield return ("The headline doesn't show the answer.", $"Put {{ {answer} }} into it.");
+            yield return ("The headline doesn't show the answer.", $"Put {missing} into it.");
         }
     }
 }

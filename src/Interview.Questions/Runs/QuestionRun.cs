@@ -25,7 +25,7 @@ public sealed record QuestionRun(
     /// <summary>Whether options have their own <c>run</c> blocks, instead of the older list under <c>run</c>.</summary>
     public bool HasOptionBlocks { get; init; }
 
-    /// <summary>Whether its only picture has the correct fix in it, instead of the system as described.</summary>
+    /// <summary>Whether its own picture has the correct fix in it, instead of the system as described.</summary>
     public bool ShowsFix { get; init; }
 
     /// <summary>The question's replacements for words in a scenario's picture.</summary>

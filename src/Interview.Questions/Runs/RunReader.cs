@@ -18,6 +18,9 @@ internal sealed class RunReader
     private static readonly string[] SetupKeys = ["with", "order", "headline"];
     private static readonly string[] OptionKeys = ["tab", .. SetupKeys, "always", "sometimes", TrueWith, "waits"];
 
+    private static readonly string[] Models =
+        [HistorySetup.Model, ElectionSetup.Model, RaftLogSetup.Model, SandboxSetup.Model];
+
     private static readonly string[] RunKeys =
     [
         "program", "model", .. SetupKeys, SlotReader.Key, "names", "situation", "cases", "options",
@@ -99,10 +102,9 @@ internal sealed class RunReader
             return ("The run has both a program and a model.", "Remove one.");
         }
 
-        if (_run.OptionalText("model") is not (null or HistorySetup.Model or ElectionSetup.Model or RaftLogSetup.Model))
+        if (_run.OptionalText("model") is { } model && !Models.Contains(model, StringComparer.Ordinal))
         {
-            var advice = $"Write {HistorySetup.Model}, {ElectionSetup.Model}, or {RaftLogSetup.Model}.";
-            return ("The model is unknown.", advice);
+            return ("The model is unknown.", $"Write {string.Join(", ", Models[..^1])}, or {Models[^1]}.");
         }
 
         if (_run.Has("program") && _question.Has(FamilyReader.Vary))
@@ -123,11 +125,6 @@ internal sealed class RunReader
         if (_hasOptionBlocks && _run.Has("options"))
         {
             return ("The run lists options, and the options have run blocks.", "Move each entry to its option.");
-        }
-
-        if (_run.Has(ShownFix.Key) && _options.Count > 0)
-        {
-            return ($"The run has {ShownFix.Key}, but its options have their own runs.", $"Remove {ShownFix.Key}.");
         }
 
         var labels = _options.Select(option => option?.OptionalText("tab")).OfType<string>();
@@ -203,9 +200,10 @@ internal sealed class RunReader
             return null;
         }
 
-        if (_run.Has("program") || _run.Has("model"))
+        if (_run.Has("program") || _run.OptionalText("model") is not (null or SandboxSetup.Model))
         {
-            _faults.Add(option.LineOf(TrueWith), $"Only a scenario's settings can be in {TrueWith}.", "Remove it.");
+            var problem = $"Only a scenario's or the sandbox's settings can be in {TrueWith}.";
+            _faults.Add(option.LineOf(TrueWith), problem, "Remove it.");
             return null;
         }
 

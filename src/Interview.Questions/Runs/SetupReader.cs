@@ -22,6 +22,7 @@ internal sealed class SetupReader(Fields question, Fields run, FaultList faults)
             HistorySetup.Model => HistorySetup.Read(CreateFields(values, HistorySetup.Keys)),
             ElectionSetup.Model => ElectionSetup.Read(CreateFields(values, ElectionSetup.Keys)),
             RaftLogSetup.Model => RaftLogSetup.Read(CreateFields(values, RaftLogSetup.Keys)),
+            SandboxSetup.Model => SandboxSetup.Read(CreateFields(values, SandboxSetup.Keys)),
             _ when run.Has("program") => new ProgramSetup(ReadTemplate(values), ReadOrder(layers)),
             _ => ReadScenario(values),
         };

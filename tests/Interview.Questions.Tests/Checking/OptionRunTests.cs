@@ -54,6 +54,16 @@ public sealed class OptionRunTests
     }
 
     [Fact]
+    public void A_headline_has_to_state_the_figure_of_the_correct_prediction()
+    {
+        var keys = Quorums.Replace("They share {overlap}.", "R is {overlap + 1}.", StringComparison.Ordinal);
+
+        var fault = Assert.Single(AnswerProof.Lint(Samples.Read(Write(keys, $"{One}\n{Three}"))));
+
+        Assert.Equal(("The headline doesn't show the answer.", "Put \"1\" into it."), (fault.Problem, fault.Advice));
+    }
+
+    [Fact]
     public void Without_a_run_the_block_is_code_in_the_option()
     {
         var question = (ChoiceQuestion)Samples.Read(Write("tags: [quorum]", $"{One}\n{Three}"));

@@ -28,7 +28,7 @@ public sealed class ShippedKeyTests(ITestOutputHelper output)
     [InlineData("concurrency/refund-during-checkout", true)]
     [InlineData("concurrency/redlock-restart", true)]
     [InlineData("partitioning/customer-shard-key", false)]
-    [InlineData("failures/three-of-five-gone", false)]
+    [InlineData("failures/myth-fail-stop", false)]
     [InlineData("transactions/an-event-is-skipped", false)]
     [InlineData("messaging/myth-checked-in-time", true)]
     public void Only_a_model_or_the_engine_earns_the_badge(string id, bool hasBadge) =>

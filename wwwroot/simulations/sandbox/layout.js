@@ -4,14 +4,14 @@ export const clamp = (share) => Math.max(0, Math.min(1, share));
 export const between = ([x1, y1], [x2, y2], share) => [mix(x1, x2, share), mix(y1, y2, share)];
 export const distance = ([x1, y1], [x2, y2]) => Math.hypot(x2 - x1, y2 - y1);
 
-export function layOut(moment, width, height, hasLogs = true) {
+export function layOut(moment, width, height, hasLogs = true, shape = {}) {
   const { members, nodes, at } = moment;
-  const isNarrow = width < 600;
-  const ringHeight = isNarrow && hasLogs ? Math.min(300, height * 0.66) : height;
+  const isNarrow = shape.isNarrow ?? width < 600;
+  const ringHeight = shape.ringHeight ?? (isNarrow && hasLogs ? Math.min(300, height * 0.66) : height);
   const r = Math.min(isNarrow ? 26 : members > 5 ? 32 : 37, Math.max(22, ringHeight / 10));
   const center = [isNarrow ? width / 2 : width * 0.28, ringHeight / 2 + 8];
   const high = Math.min(ringHeight / 2 - r - 16, 205);
-  const wide = Math.min(high * 1.3, center[0] - r - 14);
+  const wide = Math.min(high * (shape.stretch ?? 1.3), center[0] - r - 14);
   const put = (id) => {
     const turn = (id / members - 0.25) * 2 * Math.PI;
     if (id < members) return [center[0] + wide * Math.cos(turn), center[1] + high * Math.sin(turn)];

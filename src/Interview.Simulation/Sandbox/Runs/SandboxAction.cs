@@ -10,7 +10,8 @@ namespace Interview.Simulation.Sandbox.Runs;
 /// <param name="Other">The other end of a link.</param>
 public sealed partial record SandboxAction(int AtMs, SandboxActionKind Kind, int Target, int Other = 0)
 {
-    public bool IsOnLink => Kind is SandboxActionKind.Cut or SandboxActionKind.Reconnect;
+    public bool IsOnLink =>
+        Kind is SandboxActionKind.Cut or SandboxActionKind.CutOneWay or SandboxActionKind.Reconnect;
 
     public bool IsOnMessage => Kind is SandboxActionKind.Drop or SandboxActionKind.Delay;
 
@@ -53,4 +54,7 @@ public enum SandboxActionKind
     Reconnect = 'h',
     Drop = 'd',
     Delay = 'g',
+
+    /// <summary>Drops what the target sends to the other end. Only a question can ask for it, not a URL.</summary>
+    CutOneWay = 'o',
 }

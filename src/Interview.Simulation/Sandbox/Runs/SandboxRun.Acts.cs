@@ -11,6 +11,10 @@ public sealed partial class SandboxRun
         {
             ApplyToMessage(act);
         }
+        else if (act.Kind == SandboxActionKind.CutOneWay)
+        {
+            _cut[act.Target, act.Other] = true;
+        }
         else if (act.IsOnLink)
         {
             SetLinkCut(act.Target, act.Other, act.Kind == SandboxActionKind.Cut);
@@ -48,7 +52,7 @@ public sealed partial class SandboxRun
 
     private void SetLinkCut(int first, int other, bool isCut)
     {
-        if (_cut[first, other] == isCut)
+        if (_cut[first, other] == isCut && _cut[other, first] == isCut)
         {
             return;
         }

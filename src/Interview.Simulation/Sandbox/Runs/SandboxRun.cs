@@ -48,6 +48,9 @@ public sealed partial class SandboxRun
 
     public SandboxViolation? Broken { get; private set; }
 
+    /// <summary>Whether the run ends at its first violation, instead of going on to show the damage.</summary>
+    public bool StopsAtViolation { get; init; } = true;
+
     internal bool IsUp(int node) => !_down[node];
 
     internal void Send(int from, int to, object message, int tag = 0)
@@ -100,6 +103,7 @@ public sealed partial class SandboxRun
         {
             Now = Now,
             Broken = Broken,
+            StopsAtViolation = StopsAtViolation,
             _isStarted = _isStarted,
             _sent = _sent,
             _queued = _queued,
@@ -144,7 +148,7 @@ public sealed partial class SandboxRun
 
     private void Advance(int untilMs)
     {
-        while (Broken is null)
+        while (Broken is null || !StopsAtViolation)
         {
             var actAt = _appliedActions < _plan.Acts.Length ? _plan.Acts[_appliedActions].AtMs : int.MaxValue;
             var nextAt = _queue.TryPeek(out var next, out var priority) ? (int)(priority >> 32) : int.MaxValue;

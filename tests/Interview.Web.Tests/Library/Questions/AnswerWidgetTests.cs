@@ -35,6 +35,19 @@ public sealed class AnswerWidgetTests(App app) : IClassFixture<App>
         Assert.Null(page.QuerySelector(".proved"));
     }
 
+    [Theory]
+    [InlineData("replication/leader-that-was-replaced", 0, "The correct fix", true)]
+    [InlineData("failures/last-server-standing", 3, "The correct fix", false)]
+    [InlineData("failures/myth-fail-stop", 1, "What happens", false)]
+    [InlineData("failures/green-light-slow-photos", 1, "What happens", false)]
+    public async Task Each_picture_says_whose_it_is(string id, int option, string label, bool isJoined)
+    {
+        var page = await _browser.Answer(id, ("help", "reveal"));
+
+        var owner = Assert.Single(page.QuerySelectorAll($".run-owner[data-tabs~='{option}']"));
+        Assert.Equal((label, isJoined), (owner.TextContent, owner.HasAttribute("data-own")));
+    }
+
     [Fact]
     public async Task A_question_page_shows_it_only_after_a_valid_answer()
     {
@@ -49,7 +62,7 @@ public sealed class AnswerWidgetTests(App app) : IClassFixture<App>
     [Theory]
     [InlineData("concurrency/snapshot-and-write-skew", null, true)]
     [InlineData("concurrency/refund-during-checkout", "The picture shows one chosen order of events.", true)]
-    [InlineData("failures/three-of-five-gone", "Every option has the same picture.", false)]
+    [InlineData("failures/myth-fail-stop", "Every option has the same picture.", false)]
     public async Task How_a_run_was_made_is_under_More(string id, string? note, bool hasBadge)
     {
         var page = await _browser.Answer(id, ("help", "reveal"));

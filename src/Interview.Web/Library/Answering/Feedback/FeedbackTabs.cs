@@ -55,6 +55,14 @@ internal sealed class FeedbackTabs(QuestionCardState card)
     private List<FeedbackTab> ListForOptions(List<MarkedOption> options)
     {
         var runs = ListRuns(options.ConvertAll(option => option.Option.Response));
+
+        // If the correct option can't run either, an option without a run shows the question's own picture.
+        var hasCorrectRun = runs.Any(run => run is { IsCorrect: true, Run: not null });
+        if (card.IsRevealed && runs.Count > 0 && !hasCorrectRun && AnswerTab.FindIllustration(Question) is { } own)
+        {
+            runs = [.. runs.Where(run => run.Run is not null), own];
+        }
+
         return [.. options.OrderBy(option => option.Tab).Select(option => CreateForOption(option, runs))];
     }
 
