@@ -14,7 +14,7 @@ public sealed class SteeringTests(Chromium chromium, AppProcess app) : BrowserTe
     [Fact]
     public async Task A_pointer_crashes_a_server_and_drops_and_delays_messages_and_a_setting_loses_nothing()
     {
-        await TakeControl("quorum");
+        await TakeControl("quorum?w=1&r=1");
         await Node("S2").ClickAsync();
         await Expect(Narration).ToHaveTextAsync("S2 crashes.");
 
@@ -58,7 +58,7 @@ public sealed class SteeringTests(Chromium chromium, AppProcess app) : BrowserTe
     [Fact]
     public async Task The_keys_steer_step_back_and_branch()
     {
-        await TakeControl("cross-shard");
+        await TakeControl("cross-shard?two-phase-commit=off");
         await Page.Keyboard.PressAsync("1");
         await Ready(1);
         await Node("S1").PressAsync("Enter");
