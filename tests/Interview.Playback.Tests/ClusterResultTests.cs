@@ -27,7 +27,7 @@ public sealed class ClusterResultTests
     [InlineData("raft-election", "n=3&w=100&d=10", "Unavailable", "19% of elections")]
     [InlineData("read-your-writes", "strategy=leader-window", "Breaks", "2 of 30 reloads")]
     [InlineData("read-your-writes", "strategy=leader-window&window=40&lag=50", "Lucky", "second 40")]
-    [InlineData("redlock", "down=3", "Unavailable", "2 up < majority of 3")]
+    [InlineData("redlock", "down=3", "Unavailable", "2 of 5 servers are up, and a lock takes 3")]
     [InlineData("shuffle-sharding", "assignment=shuffled&servers=10&size=3", "Holds", "10 choose 3 = 120")]
     [InlineData("stale-leader", "read=lease-slow-clock&clock-rate=0.1", "Lucky", "200 ms on S1's clock ≥ 150")]
     [InlineData("stale-leader", "read=lease-slow-clock&clock-rate=0.1", "Lucky", "earlier read could be stale")]

@@ -37,14 +37,14 @@ public sealed class ConsensusAndMergeResultTests
     }
 
     [Theory]
-    [InlineData("paxos?", "[_X!] ignored")]
-    [InlineData("paxos?adopt=on&majority=bc&duel=on&back-off=on", "[Y] adopted")]
-    [InlineData("raft-figure8?", "3 of 5 have it: S1 commits it")]
+    [InlineData("paxos?", "ignores X")]
+    [InlineData("paxos?adopt=on&majority=bc&duel=on&back-off=on", "adopts Y")]
+    [InlineData("raft-figure8?", "term 2 on 3 of 5: committed")]
     [InlineData("raft-election?", "2 votes, needs 3")]
     [InlineData("doc-editor?mode=untransformed", "deletes d at 4")]
     [InlineData("rolling-deploy?pods=5", "number lost")]
     [InlineData("rolling-deploy?plan=rename", "sign-up fails")]
-    [InlineData("rolling-deploy?plan=two-deploys", "some pods read this")]
+    [InlineData("rolling-deploy?plan=two-deploys", "see Ben")]
     [InlineData("event-time?", "150 plays from 12:00")]
     public void The_picture_shows_the_cause(string link, string text) =>
         Assert.Contains(text, CreateFrame(link).Picture.GetRawText(), StringComparison.Ordinal);

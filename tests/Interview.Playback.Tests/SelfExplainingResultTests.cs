@@ -69,15 +69,47 @@ public sealed class SelfExplainingResultTests
     [Theory]
     [InlineData("copy-first", "number lost")]
     [InlineData("early-copy", "number lost")]
-    [InlineData("deploy-first", "some pods read this")]
-    [InlineData("two-deploys", "some pods read this")]
+    [InlineData("deploy-first", "see Ben")]
+    [InlineData("two-deploys", "see Ben")]
     [InlineData("rename", "sign-up fails")]
     public void The_sample_row_has_the_problem_of_the_plan(string plan, string problem) => Assert.Contains(
         problem, DrawJson("rolling-deploy", $"plan={plan}"), StringComparison.Ordinal);
 
-    [Theory, InlineData("", true), InlineData("adopt=on&duel=on", false)]
-    public void Paxos_highlights_the_step_that_decides(string query, bool hasFocus) =>
-        Assert.Equal(hasFocus, DrawJson("paxos", query).Contains("\"focus\":1", StringComparison.Ordinal));
+    [Theory]
+    [InlineData("adopt=on", "adopts X, X chosen, X chosen")]
+    [InlineData("adopt=off", "ignores X, Y chosen, X chosen")]
+    [InlineData("adopt=on&majority=bc", "keeps Y, Y chosen, outbid")]
+    public void Paxos_shows_what_the_proposers_make_of_the_replies(string query, string reactions)
+    {
+        var scene = Draw<LanesScene>("paxos", query);
+
+        var marks = scene.Marks.Where(mark => mark.At > 1 && (mark.Lane == 0 || mark.Lane == scene.Lanes.Count - 1));
+        Assert.Equal(reactions, string.Join(", ", marks.Select(mark => mark.Name.Split('|')[0])));
+    }
+
+    [Theory, InlineData("fast-sender"), InlineData("even-clocks"), InlineData("three-processes")]
+    public void A_message_points_forward_whatever_the_wall_clocks_say(string script) => Assert.All(
+        Draw<LanesScene>("hlc", $"script={script}&ahead-a=50").Arrows,
+        arrow => Assert.True(arrow.Leaves < arrow.Arrives));
+
+    [Fact]
+    public void A_hybrid_timestamp_stands_beside_the_wall_clock_that_it_overtakes() => Assert.Contains(
+        Draw<LanesScene>("hlc", "stamp=hybrid").Marks, mark => mark is { Text: "2", Name: "(10,2)", Dial: not null });
+
+    [Fact]
+    public void Both_clocks_are_read_at_the_first_write() => Assert.Equal(
+        ["300 s", "0 s", "120 s"],
+        Draw<LanesScene>("lww-skew", "skew=300&delay=120").Marks.Select(mark => mark.Name));
+
+    [Fact]
+    public void A_clock_that_is_set_back_rises_through_the_same_readings_twice() => Assert.Equal(
+        ["700 ms", "700 ms", null],
+        Draw<LanesScene>("unique-ids", "set-back=300").Ramps.Select(ramp => ramp.LowText));
+
+    [Fact]
+    public void A_queue_builds_behind_each_attempt_at_the_lock() => Assert.Equal(
+        [(0, 0.5), (10.5, 11), (21, 21)], // Each attempt waits for 0.5 s, and the next comes 10 s later.
+        Draw<LanesScene>("schema-change", "report=20&lock-timeout=500").Ramps.Select(ramp => (ramp.From, ramp.To)));
 
     private static string DrawJson(string id, string query) => Draw<StageScene>(id, query).ToJson().ToJsonString();
 

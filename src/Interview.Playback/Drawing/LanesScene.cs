@@ -16,10 +16,10 @@ internal sealed record LanesScene(params IReadOnlyList<string> Lanes) : StageSce
 
     public List<Zone> Zones { get; } = [];
 
-    /// <summary>
-    /// Whether positions represent an order other than time, in which case the current-time line is hidden.
-    /// </summary>
-    public bool? IsSorted { get; set; }
+    public List<Ramp> Ramps { get; } = [];
+
+    /// <summary>The headings of the phases, if any. Each phase takes one unit of time, from 0.</summary>
+    public List<string> Titles { get; } = [];
 
     /// <summary>The lane that has extra room below it, for arrows that cross there.</summary>
     public int? RoomBelow { get; set; }
@@ -60,6 +60,19 @@ internal sealed record LanesScene(params IReadOnlyList<string> Lanes) : StageSce
     {
         /// <summary>The time when the mark appears. Defaults to its position on the time axis.</summary>
         public double? Known { get; init; }
+
+        /// <summary>
+        /// The turns of a clock's hand. If set, the mark is a dial with the text inside, and the name beside it.
+        /// </summary>
+        public double? Dial { get; init; }
+    }
+
+    /// <summary>A quantity that rises steadily, between two heights from 0 to 1.</summary>
+    internal sealed record Ramp(int Lane, double From, double To, double Low, double High, SceneStyle? Look = null)
+    {
+        public string? LowText { get; init; }
+
+        public string? HighText { get; init; }
     }
 
     /// <summary>A highlighted time interval that marks a problem across a range of lanes.</summary>

@@ -6,7 +6,7 @@ namespace Interview.Playback.Drawing;
 internal sealed record RequestFlow(FlowRoute Kind, FlowMark Look, double Rate, string? Text = null, int? Calls = null)
 {
     public static RequestFlow CreateStream(FlowRoute route, FlowMark mark, double rate, string label) =>
-        new(route, mark, rate, $"{Prose.FormatNumber(rate)}/s {label}");
+        new(route, mark, rate, $"{Prose.FormatNumber(rate)}/s {label}".TrimEnd());
 
     public static RequestFlow CreateCalls(FlowRoute route, FlowMark mark, string? text, int count = 1) =>
         new(route, mark, 0, text, count);

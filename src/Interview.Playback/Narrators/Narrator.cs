@@ -193,6 +193,11 @@ public abstract class Narrator
     protected RunEvent[] GetEvents(TraceEventKind kind, string? lane = null) =>
         [.. Events.Where(runEvent => runEvent.Kind == kind && (lane is null || runEvent.Lane == lane))];
 
+    /// <summary>The value of a lane's variable after an event, or null if it isn't set yet.</summary>
+    protected string? FindValueAt(RunEvent last, string lane, string variable) =>
+        Events.Take(last.Number + 1)
+            .LastOrDefault(runEvent => runEvent.Lane == lane && runEvent[variable] is not null)?[variable];
+
     private bool IsDeciding(Moment moment) => moment.IsKept is not null || (!InvariantHolds && ShowsWrong(moment));
 
     private static bool ShowsWrong(Moment moment) =>

@@ -37,7 +37,7 @@ public sealed class WidgetKeyboardTests(Chromium chromium, AppProcess app) : Wid
     [Fact]
     public async Task Keys_add_connect_and_remove_events()
     {
-        await Open("/scenarios/logical-clocks");
+        await Open("/scenarios/logical-clocks?infer=lamport");
 
         await GetTarget("Event a").FocusAsync();
         await Press("ArrowDown", "Enter");

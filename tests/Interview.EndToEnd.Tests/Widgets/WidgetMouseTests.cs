@@ -82,7 +82,7 @@ public sealed class WidgetMouseTests(Chromium chromium, AppProcess app) : Widget
     [Fact]
     public async Task The_link_restores_a_custom_diagram_with_its_clock_and_selection()
     {
-        await Open("/scenarios/logical-clocks");
+        await Open("/scenarios/logical-clocks?infer=lamport");
 
         await DragAndHold(await Locate(GetTarget("Event g")), await Locate(GetTarget("Event f")));
         await Page.Mouse.UpAsync();

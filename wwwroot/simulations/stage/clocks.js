@@ -1,6 +1,6 @@
 // @ts-check
 // Events on a grid, with their timestamps, their messages, and the causal past of those that are selected.
-import { box, clamp, color, cross, dashed, hue, line, mix, part, saying, text, tip, widthOf } from "./paint.js";
+import { box, clamp, color, cross, dashed, hue, line, mix, part, pill, saying, text, tip, widthOf } from "./paint.js";
 
 export { attach } from "./clocks-editor.js";
 
@@ -148,9 +148,11 @@ function drawFalseOrder({ selected, events, locate, radius, size, w }) {
   const [from, to] = shorten(locate(pair[0]), locate(pair[1]), radius);
   const [x, y] = interpolate(from, to, 0.5);
   const label = `${pair[0].stamp} < ${pair[1].stamp}, but no path`;
-  const half = widthOf(label, size) / 2;
-  const style = { size, fill: color.wrong, anchor: "middle", halo: true };
-  return saying(label, line(from, to, color.wrong, 2, dashed), text(clamp(x, half, w - half), y, label, style));
+  const half = widthOf(label, size) / 2 + size;
+
+  // The label is opaque, so that neither its own line nor a message runs through it.
+  const badge = pill([clamp(x, half, w - half), y], label, color.wrong, size);
+  return saying(label, line(from, to, color.wrong, 2, dashed), badge);
 }
 
 /** The message that's being dragged. @param {Layout} layout */

@@ -267,7 +267,7 @@ function lastMessages(scene) {
     const along = way(scene, message.from, message.to);
     const isLost = message.isLost || scene.isCut(message.from, message.to);
     const end = scene.isCut(message.from, message.to) ? reachOf(scene, message, along) : isLost ? 0.9 : 1;
-    const stroke = tintOf(scene, message.text) ?? color.soft;
+    const stroke = tintOf(scene, message.text) ?? tintOf(scene, message.from.toLowerCase()) ?? color.soft;
     const [width, height] = along(end).map((value, axis) => Math.abs(value - along(0)[axis]));
     const isMutual = sent.some(
       (other) => other.from === message.to && other.to === message.from && other.text === message.text);

@@ -1,26 +1,36 @@
 // Lanes in time: who holds what, for how long, and which message arrives when. Nothing is drawn before it has happened.
 import { box, clamp, color, cross, dashed, hue, line, mix, part, pill, sayingAt, text, tip, widthOf, wrap } from "./paint.js";
+import { drawDial, drawPhases, drawRamp, getBaseline, titleHeight } from "./lanes-shapes.js";
 
 const soon = 1e-6;
 
-function arrange({ lanes, begin, end, ticks, roomBelow }, now, { w, h, small, since, id }) {
+function arrange({ lanes, begin, end, ticks, roomBelow, titles, marks, ramps }, now, { w, h, small, since, id }) {
   const size = small ? 12 : 14.5;
-  const isStacked = small && lanes.length < 5; // whether each name has room above its lane
-  const left = isStacked ? 12 : (small ? 14 : 40) + Math.min(150, Math.max(...lanes.map((name) => widthOf(name, size))));
-  const [right, bottom] = [w - (small ? 14 : 48), h - (ticks.length ? 24 : 4)];
+  const names = lanes.map((name) => name.split("|").at(small ? -1 : 0));
+  const isCrowded = titles.length + ramps.length > 0 || marks.some((one) => one.dial !== undefined);
+  const isStacked = small && lanes.length < 5 && !isCrowded; // whether each name has room above its lane
+  const nameRoom = small && isCrowded ? 0 : 150;
+  const nameWidth = Math.max(...names.flatMap((name) => wrap(name, nameRoom, size)).map((words) => widthOf(words, size)));
+  const left = isStacked ? 12 : (small ? 14 : 40) + Math.min(150, nameWidth);
+  const [right, bottom] = [w - (small ? 14 : 48) / (isCrowded ? 2 : 1), h - (ticks.length ? 24 : 4)];
+  const above = titles.length ? titleHeight : 0;
   const rowOf = (lane) => (lane > roomBelow ? lane + 0.8 : lane);
   const rows = rowOf(lanes.length);
-  const high = Math.min((bottom - 6) / rows, 130);
+  const high = Math.min((bottom - above - 6) / rows, 130);
   const thick = clamp(high * (isStacked ? 0.36 : 0.48), Math.min(high - 2, 15), small ? 24 : 36);
-  const top = (bottom - high * rows) / 2;
+  const top = (bottom + above - high * rows) / 2;
+  const dialRadius = clamp(high * 0.5 - size * 2, 13, small ? 18 : 28);
   const middle = (lane) => top + high * (rowOf(lane) + 0.5) + (isStacked ? Math.min(6, high / 6) : 0);
   const isNew = (when) => when > since + soon && when <= now + soon;
 
   // Of two labels that would cover each other, the one that asks first is drawn.
   const taken = [];
   const isFree = (x, y, half) => !taken.some((one) => Math.abs(one.x - x) < one.half + half - 6 && Math.abs(one.y - y) < size + 3) && taken.push({ x, y, half });
-  return { hatch: `${id}-hatch`, isFree, isStacked, w, small, size, left, right, top, bottom, high, thick, middle, now, isNew, x: (when) => mix(left, right, (when - begin) / (end - begin || 1)) };
+  return { names, nameRoom, dialRadius, hatch: `${id}-hatch`, isFree, isStacked, w, small, size, left, right, top, bottom, high, thick, middle, now, isNew, x: (when) => mix(left, right, (when - begin) / (end - begin || 1)) };
 }
+
+// In phases, the labels of messages lie between the lanes. On a phone, that takes more height.
+export const getMinHeight = ({ lanes, titles }, w) => (titles.length && w < 640 ? titleHeight + 56 * lanes.length : 0);
 
 export function places(picture, now, view) {
   const { left, right, middle, thick, isStacked, x } = arrange(picture, now, view);
@@ -55,14 +65,17 @@ function bar(scene, { lane, from, to, text: words, hue: owner, look, until, lost
     label ? text(left + (wide - widthOf(label, size) > 18 ? 10 : 5), y, label, looks) : beside && text(left + wide + 6, y, beside, looks)];
 }
 
-function arrow(scene, message, { bars, marks, lanes }) {
+function arrow(scene, message, { bars, marks, lanes, titles }) {
   const { from, to, leaves, arrives, text: wordings, look, known, hue: owner, labelAt } = message;
   const { x, now, thick, size } = scene;
-  const words = wordings.split("|").at(scene.small ? -1 : 0);
+  const isTight = titles.length > 0 && (x(1) - x(0) < 70 || scene.high < 46); // The headings have to do then.
+  const words = isTight ? "" : wordings.split("|").at(scene.small ? -1 : 0);
   const [down, gone] = [Math.sign(to - from), known === undefined ? part(now + soon, leaves, arrives) : 1];
   const clearance = (lane, when) => {
     if (bars.some((other) => other.lane === lane && other.from <= when + soon && when <= other.to + soon)) return thick / 2;
-    return marks.some((other) => other.lane === lane && other.name && other.at === when) ? size * 0.9 : 2;
+    const named = marks.find((other) => other.lane === lane && other.name && other.at === when);
+    if (named?.dial !== undefined) return scene.dialRadius + 2;
+    return named ? size * 0.9 : 2;
   };
   const start = [x(leaves), scene.middle(from) + down * clearance(from, leaves)];
   const end = [x(arrives), scene.middle(to) - down * clearance(to, arrives)];
@@ -76,15 +89,20 @@ function arrow(scene, message, { bars, marks, lanes }) {
   const [tx, ty] = at(Math.min(look === "lost" ? 0.2 : reached, labelAt ?? pastLane));
   const said = `${lanes[from]} to ${lanes[to]}: ${wordings.split("|")[0]}`;
   return [
-    sayingAt(leaves, words && `${said}${gone >= 0.6 && look === "lost" ? ", lost" : ""}`,
+    sayingAt(leaves, wordings && `${said}${gone >= 0.6 && look === "lost" ? ", lost" : ""}`,
       line(start, at(reached), ink, ink === color.line ? 1.5 : 2.4), gone >= 0.6 && look === "lost" ? cross(at(reached)) : tip(start, at(Math.max(reached, 0.01)), ink)),
     words && scene.isFree(tx, ty, half) && (ink === color.line
       ? text(tx, ty, words, { size: size - 1, fill: color.ink, anchor: "middle", halo: true })
       : pill([clamp(tx, half, scene.w - half), ty], words, ink, size - 1.5))];
 }
 
-function mark(scene, { lane, at, name, text: words, look, hue: owner, known = at }, { lanes, arrows }) {
+function mark(scene, shown, { lanes, arrows }) {
+  const { lane, at, text: words, look, hue: owner, known = at } = shown;
   const { size, small } = scene;
+  if (shown.dial !== undefined) return drawDial(scene, shown, inkOf(look, hue(owner)), lanes[lane]);
+
+  // A name has the width of a phase.
+  const name = fitting(shown.name, (scene.x(1) - scene.x(0)) * 0.8 - size, size) ?? shown.name.split("|").at(-1);
   const [x, y] = [scene.x(at), scene.middle(lane)];
   const ink = inkOf(look, scene.isNew(known) && !name ? color.lit : hue(owner));
   const [half, wide] = [widthOf(words, size) / 2 + 4, widthOf(name, size) / 2 + 12];
@@ -92,7 +110,7 @@ function mark(scene, { lane, at, name, text: words, look, hue: owner, known = at
   const isNear = (end, other, when) => end === lane && other > lane && Math.abs(scene.x(when) - middle) < half;
   const hasArrowBelow = !scene.isStacked && arrows.some((one) => isNear(one.from, one.to, one.leaves) || isNear(one.to, one.from, one.arrives));
   const place = words && (hasArrowBelow ? [y - away, y + away] : [y + away, y - away]).find((one) => scene.isFree(middle, one, half));
-  return sayingAt(at, (name || words) && `${lanes[lane]}: ${[name, words].filter(Boolean).join(", ")}`,
+  return sayingAt(at, (name || words) && `${lanes[lane]}: ${[shown.name.split("|")[0], words].filter(Boolean).join(", ")}`,
     name ? pill([clamp(x, wide, scene.w - wide), y], name, look === "faint" ? color.soft : ink, size) : ["circle", { cx: x, cy: y, r: small ? 4.5 : 6, fill: ink, stroke: color.stage, "stroke-width": 1.5 }],
     place && text(middle, place, words,
       { size, fill: look === "wrong" || look === "right" ? ink : color.ink, anchor: "middle", bold: look === "wrong", halo: true }));
@@ -128,26 +146,29 @@ function axis({ x, bottom, size, w }, ticks) {
 export function draw(picture, now, view) {
   const scene = arrange(picture, now, view);
   const { left, right, middle, thick, size, small, top, bottom } = scene;
-  const { lanes } = picture;
+  const lanes = picture.lanes.map((name) => name.split("|")[0]);
+  const lineOf = (lane) => (picture.ramps.some((one) => one.lane === lane) ? getBaseline(scene, lane) : middle(lane));
   const hasBegun = (when) => when <= now + soon;
   const bars = picture.bars.filter((one) => hasBegun(one.from)).map((one) => bar(scene, one, lanes));
   const zones = picture.zones.filter((one) => hasBegun(one.from) && now >= (one.known ?? -Infinity) - soon).map((one) => zone(scene, one));
-  const marks = picture.marks.filter((one) => hasBegun(one.known ?? one.at)).toReversed().map((one) => mark(scene, one, picture)).toReversed();
+  const marks = picture.marks.filter((one) => hasBegun(one.known ?? one.at)).toReversed().map((one) => mark(scene, one, { ...picture, lanes })).toReversed();
   const arrows = picture.arrows.filter((one) => one.look !== "none" && (one.known === undefined ? one.leaves < now - soon || hasBegun(one.arrives) : hasBegun(one.known)))
-    .toReversed().map((one) => arrow(scene, one, picture)).toReversed();
+    .toReversed().map((one) => arrow(scene, one, { ...picture, lanes })).toReversed();
   return [
     ["defs", {}, ["pattern", { id: scene.hatch, width: 8, height: 8, patternUnits: "userSpaceOnUse", patternTransform: "rotate(45)" }, line([0, 0], [0, 8], color.line, 6)]],
-    ["g", {}, lanes.map((_, lane) => line([left, middle(lane)], [right, middle(lane)], color.rule, 1.2))],
-    !picture.isSorted && now > picture.begin && now < picture.end
+    ["g", {}, drawPhases(scene, picture.titles)],
+    ["g", {}, lanes.map((_, lane) => line([left, lineOf(lane)], [right, lineOf(lane)], color.rule, 1.2))],
+    ["g", {}, picture.ramps.filter((one) => one.from < now - soon || hasBegun(one.to)).map((one) => drawRamp(scene, one, lanes[one.lane]))],
+    !picture.titles.length && now > picture.begin && now < picture.end
       && line([scene.x(now), top], [scene.x(now), bottom - top], color.lit, 1.2, { opacity: 0.5 }),
     ["g", {}, zones.map(([area]) => area)], ["g", {}, bars.map(([shape]) => shape)], ["g", {}, arrows.map(([shaft]) => shaft)],
     ["g", {}, picture.arrows.filter((one) => one.look === "none" && now >= picture.end - soon).map((one) => gap(scene, one))],
-    ["g", {}, lanes.map((name, lane) => ["g", { "data-node": name }, scene.isStacked
+    ["g", {}, scene.names.map((name, lane) => ["g", { "data-node": name }, scene.isStacked
       ? text(left, middle(lane) - thick / 2 - 7, name, { size: 11.5, fill: color.soft, halo: true })
-      : wrap(name, 150, size).map((words, index, { length }) => text(small ? 8 : 24, middle(lane) + (index - (length - 1) / 2) * 17, words, { size }))])],
+      : wrap(name, scene.nameRoom, size).map((words, index, { length }) => text(small ? 8 : 24, middle(lane) + (index - (length - 1) / 2) * 17, words, { size }))])],
     ["g", {}, bars.map(([, label]) => label)], ["g", {}, arrows.map(([, label]) => label)],
     ["g", {}, marks],
-    ["g", {}, zones.map(([, label]) => label)], ["g", {}, axis(scene, picture.ticks.filter((tick) => picture.isSorted || hasBegun(tick.at)))],
+    ["g", {}, zones.map(([, label]) => label)], ["g", {}, axis(scene, picture.ticks.filter((tick) => hasBegun(tick.at)))],
   ];
 }
 

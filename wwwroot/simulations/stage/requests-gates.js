@@ -1,6 +1,6 @@
 // @ts-check
 // What stands between the clients and the server.
-import { box, color, dashed, hue, saying } from "./paint.js";
+import { box, color, dashed, hue, saying, wrap } from "./paint.js";
 import { createGrid, drawLabel, drawMarks, drawPath, drawRing } from "./requests-marks.js";
 import { getCardStyle, readState } from "./requests-parts.js";
 
@@ -99,9 +99,27 @@ function drawCache(scene, gate) {
   return [drawFrame(scene, 50 * scale), value, drawQueue(scene, gate)];
 }
 
+/** The load balancer covers its roads, and has a mark for each failed check. @param {Scene} scene */
+function drawChecks(scene) {
+  const { picture, phase, gateX, left, right, ceiling, bottom, size } = scene;
+  const { level, capacity, note } = readState(scene, phase.gate);
+  const width = Math.min(150, 0.4 * (right - left));
+  const y = (ceiling + bottom) / 2;
+  const pitch = Math.min(30, (width - 8) / capacity);
+  const checks = Array.from({ length: capacity }, (_, index) => [gateX + (index - (capacity - 1) / 2) * pitch, y]);
+  return [
+    box(gateX - width / 2, ceiling, width, bottom - ceiling, { rx: 12, fill: color.plate, stroke: color.line }),
+    checks.map((center, index) => drawRing(center, 0.4 * pitch, index < level ? color.wrong : color.line)),
+    drawMarks("failure", checks.slice(0, level), 0.17 * pitch),
+    wrap(note ?? "", width - 12, size).map((/** @type {string} */ words, /** @type {number} */ row) =>
+      drawLabel([gateX, y + (2 + 1.2 * row) * size], words, { size })),
+    drawLabel([gateX, bottom + 0.9 * size], picture.gate.name, { size, fill: color.soft }),
+  ];
+}
+
 /** @type {DrawGate} */
 function drawBalancer(scene) {
-  const { phase, w, margin, right, gateX, ceiling, top, outY, scale, size, radius } = scene;
+  const { phase, w, margin, right, ceiling, top, scale, size, radius } = scene;
   const { level, text } = readState(scene, phase.branch ?? phase.gate);
   const width = w - margin - right;
   const height = Math.min(80 * scale, top - ceiling - 2 * size);
@@ -109,9 +127,7 @@ function drawBalancer(scene) {
   const servers = grid.place(level, right + width / 2, ceiling + (height - 1.3 * size + grid.getHeight(level)) / 2);
   const half = 0.43 * grid.pitch;
   return [
-    drawFrame(scene, 22 * scale),
-    drawMeter(scene, (margin + gateX) / 2),
-    drawSwitch(scene, [gateX + 34 * scale, outY], 40 * scale, phase.gate.opening),
+    drawChecks(scene),
     box(right, ceiling, width, height, getCardStyle(color.right)),
     servers.map(([x, y]) => box(x - half, y - half, 2 * half, 2 * half, { rx: half / 3, fill: color.rule })),
     drawMarks("answer", servers, Math.min(radius, 0.7 * half)),

@@ -20,10 +20,17 @@ export { attach } from "./requests-player.js";
 const maxDotsPerSecond = 16;
 const maxDotsAtRest = 50;
 
-/** Requests leave along `outY`, and return along `backY`. The boxes reach from `top` to `bottom`. @param {View} view */
-function createLayout({ w, h, state, hasPlayer }) {
+/**
+ * Requests leave along `outY`, and return along `backY`. The boxes reach from `top` to `bottom`.
+ * @param {Picture} picture @param {View} view
+ */
+function createLayout({ gate }, { w, h, state, hasPlayer }) {
   const isNarrow = w < 560;
-  const chartTop = h - (h < 280 ? 52 : 68);
+
+  // A load balancer counts its own checks, so it only needs the chart where there's no other way to play.
+  const hasChart = gate.kind !== "balancer" || Boolean(state && !hasPlayer);
+  const chartHeight = h < 280 ? 52 : 68;
+  const chartTop = hasChart ? h - chartHeight : h;
   const scale = Math.min(isNarrow ? 0.7 : 1.15, chartTop / 270);
   const size = isNarrow ? 11 : clamp(14 * scale, 12, 15);
   const margin = isNarrow ? 8 : Math.max(24, (w - 900) / 2);
@@ -32,7 +39,7 @@ function createLayout({ w, h, state, hasPlayer }) {
   const bottom = Math.min(chartTop, (chartTop + 340 * scale) / 2) - size - (isNarrow ? 9 : 13);
   const playWidth = isNarrow ? 50 : 94;
   return {
-    w, h, isNarrow, scale, size, margin, left, right, bottom, chartTop,
+    w, h, isNarrow, scale, size, margin, left, right, bottom, chartTop, hasChart,
     chartLeft: margin + (state && !hasPlayer ? playWidth : 0),
     gateX: (left + right) / 2,
     ceiling: Math.max(5, bottom - 290 * scale),
@@ -51,7 +58,7 @@ function roundUp(value) {
 
 /** @param {Picture} picture @param {number} time @param {View} view */
 function createScene(picture, time, view) {
-  const layout = createLayout(view);
+  const layout = createLayout(picture, view);
   const moment = locate(picture, time);
   const { phases } = moment;
   const hasSeats = moment.phase.server.capacity !== undefined && picture.gate.kind !== "balancer";
@@ -73,13 +80,14 @@ function createScene(picture, time, view) {
 export function draw(picture, now, view) {
   const state = view.state && syncState(view.state, picture);
   const scene = createScene(picture, state?.time ?? now, { isMoving: state?.isPlaying, ...view });
-  const layers = [drawRoads, drawGate, drawTraffic, drawClients, drawServer, drawChart];
-  return [layers.map((drawLayer) => ["g", {}, drawLayer(scene)]), state && drawControls(scene)];
+  const middle = picture.gate.kind === "balancer" ? [drawTraffic, drawGate] : [drawGate, drawTraffic];
+  const layers = [drawRoads, ...middle, drawClients, drawServer, ...(scene.hasChart ? [drawChart] : [])];
+  return [layers.map((drawLayer) => ["g", {}, drawLayer(scene)]), state && scene.hasChart && drawControls(scene)];
 }
 
 /** Where the nodes of a steered run can be tapped. @param {Picture} picture @param {number} now @param {View} view */
 export function places(picture, now, view) {
-  const { w, margin, left, right, gateX, top, bottom, scale } = createLayout(view);
+  const { w, margin, left, right, gateX, top, bottom, scale } = createLayout(picture, view);
   /** @param {number} from @param {number} to */
   const place = (from, to) => ({ at: [(from + to) / 2, (top + bottom) / 2], reach: [(to - from) / 2, 62 * scale] });
   return new Map([

@@ -6,14 +6,12 @@ import { describe, stateAt } from "./steps.js";
 /** @typedef {{ text: string }} Entry */
 /** @typedef {{ name: string, role: string, isUp: boolean, text: string, isWrong: boolean, age?: number }} Status */
 /** @typedef {Status & { entries: Entry[] }} NodeState */
-/** @typedef {{ rows: { nodes: { name: string }[] }[], steps: unknown[], captions: string[] }} Steps */
-/** @typedef {Steps & { focus?: number }} Picture */
+/** @typedef {{ rows: { nodes: { name: string }[] }[], steps: unknown[], captions: string[] }} Picture */
 /** @typedef {{ w: number, h: number, small: boolean }} View */
 /** @typedef {(size: { wide: number, tall: number, size: number }, entry: Entry, at: number[]) => unknown} DrawEntry */
 
 const minFontSize = 11;
 const minGap = 10;
-const dimmedOpacity = 0.4;
 
 // On a narrow stage, the columns wrap into bands, and the picture grows taller.
 const minColumnWidth = 115;
@@ -163,15 +161,9 @@ export function drawSnapshots(picture, now, view, drawEntry) {
     const transform = `translate(0 ${Math.floor(index / count) * bandHeight})`;
     const { nodes, messages } = stateAt(picture, Math.min(step, now));
     const left = layout.left + gap + column * (width + gap);
-    const isFocus = step === picture.focus;
-    const opacity = isFocus || picture.focus === undefined ? 1 : dimmedOpacity;
-    const ink = opacity === 1 ? color.ink : color.soft;
     return ["g", { transform }, column === 0 && names, saying(picture.captions[step],
-      drawLines(layout.headings[step], left, top - size * 0.3, isFocus ? color.lit : ink),
-      [...nodes.values()].map((node) => {
-        const showsFault = node.isWrong && node.age !== undefined;
-        return ["g", { opacity: showsFault ? 1 : opacity }, drawNode(layout, node, left, drawEntry)];
-      }),
-      ["g", { opacity }, messages.map((message) => drawMessage(layout, message, left))])];
+      drawLines(layout.headings[step], left, top - size * 0.3, color.ink),
+      [...nodes.values()].map((node) => drawNode(layout, node, left, drawEntry)),
+      messages.map((message) => drawMessage(layout, message, left)))];
   });
 }

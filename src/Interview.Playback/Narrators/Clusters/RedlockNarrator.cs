@@ -47,12 +47,15 @@ internal sealed class RedlockNarrator : ClusterSceneNarrator
 
     private Slot Client => GetSlot("client", "client");
 
+    private bool HasFault => !HasSetting("restart", "none") || Model.JumpMs > 0 || Model.Down > 0;
+
     public override ScenarioResult Summarize() => new(
-        Model.FirstHolds ? JudgeDesign(isSafe: false) : DesignOutcome.Unavailable,
+        Judge(),
         Model switch
         {
             { Validity: <= 0 } => $"{Client.Label} 1 runs out of time before it can use the lock.",
             { FirstHolds: false } => $"Too few servers are up for {Client} 1 to get the lock.",
+            _ when !HasFault => $"{Client.Label} 1 has a majority of the servers, so {Client} 2 is turned away.",
             { SecondHolds: false } =>
                 $"{Client.Label} 2 is turned away. Without fencing, a pause or clock jump is still unsafe.",
             { JumpForgets: true } => $"A [jump|clock jump] expires S2's key, and both {Client.Plural} hold the lock.",
@@ -61,9 +64,10 @@ internal sealed class RedlockNarrator : ClusterSceneNarrator
         Model switch
         {
             { Validity: <= 0 } => $"[ttl|TTL {Model.TtlMs} ms] − {Model.ElapsedMs} ms to acquire − drift ≤ 0",
-            { FirstHolds: false } => $"{Model.Live} up < majority of {Model.Majority}",
-            _ => $"{Client.Label} 2: {Prose.FormatCount(Model.SecondGrants.Length, "grant")} "
-                + $"{(InvariantHolds ? "<" : "≥")} majority of {Model.Majority}",
+            { FirstHolds: false } =>
+                $"{Model.Live} of {Model.Servers} servers are up, and a lock takes {Model.Majority}",
+            _ => $"{Client.Label} 2 gets {Model.SecondGrants.Length} of {Model.Servers} servers, "
+                + $"and a lock takes {Model.Majority}",
         },
         new KeyFigure("Grants needed", $"{Model.Majority} of {Model.Servers}"),
         CreateFigure($"{Client.Label} 1 got", "first-grants"),
@@ -113,6 +117,16 @@ internal sealed class RedlockNarrator : ClusterSceneNarrator
         yield return NarrateSecondClient();
     }
 
+    private DesignOutcome Judge()
+    {
+        if (!Model.FirstHolds)
+        {
+            return DesignOutcome.Unavailable;
+        }
+
+        return HasFault ? JudgeDesign(isSafe: false) : DesignOutcome.Normal;
+    }
+
     private Moment NarrateSecondClient()
     {
         if (InvariantHolds)
@@ -129,7 +143,7 @@ internal sealed class RedlockNarrator : ClusterSceneNarrator
             null,
             $"{GetFact("second-grants")} servers say yes to {Client} 2. Now both {Client.Plural} have the lock.",
             $"A server forgot {Client} 1 and said yes again, and neither {Client} can tell.",
-            BuildLockActions(2, "has lock!"));
+            [.. BuildLockActions(2, "has lock!"), FormatCount(1, Model.FirstGrants, "has lock!")]);
     }
 
     private TapTarget CreateToggle(string server, string change)
@@ -143,10 +157,10 @@ internal sealed class RedlockNarrator : ClusterSceneNarrator
         var happens = $"S2's clock jumps ahead by {Prose.FormatTime(Model.JumpMs / 1000.0)}.";
         if (Model.JumpForgets)
         {
-            return CreateStep(jump, happens, "To that server, the lock has expired.", "S2: free", "S2 (clock jump)");
+            return CreateStep(jump, happens, "To that server, the lock has expired.", "S2: free, fast clock");
         }
 
-        return CreateStep(jump, happens, "That's too little to expire it yet.", "S2 (clock jump)");
+        return CreateStep(jump, happens, "That's too little to expire it yet.", $"S2: {Client} 1, fast clock");
     }
 
     private Moment NarrateRestart(RunEvent restart) => Model.Restart switch
@@ -155,8 +169,7 @@ internal sealed class RedlockNarrator : ClusterSceneNarrator
             restart,
             "S1 crashes and restarts, and has forgotten the lock.",
             "It hadn't written the lock to disk yet.",
-            "S1: free",
-            "S1 (lost its key)"),
+            "S1: free, lost a key"),
         "delayed" => CreateStep(
             restart,
             "S1 crashes, and stays out until every lock has expired.",
@@ -167,7 +180,7 @@ internal sealed class RedlockNarrator : ClusterSceneNarrator
             restart,
             "S1 crashes and restarts, and still remembers the lock.",
             "It wrote the lock to disk before it said yes.",
-            "S1 (kept its key)"),
+            $"S1: {Client} 1, on disk"),
     };
 
     private string[] BuildLockActions(int client, string result)
@@ -175,11 +188,15 @@ internal sealed class RedlockNarrator : ClusterSceneNarrator
         var granted = client == 1
             ? ModelServers[..Model.FirstGrants]
             : [.. Model.SecondGrants.Select(server => ModelServers[server])];
+        var forgetful = client == 1 ? [] : granted.Intersect(ModelServers[..Model.FirstGrants], StringComparer.Ordinal);
         return
         [
             $"{Client.Label} {client} -> {JoinNames(granted)}: lock", $"{JoinNames(granted)}: {Client} {client}",
-            $"outline yes to {Client} {client}: {JoinNames(granted)}",
-            $"{Client.Label} {client}: {granted.Length} of {Servers.Length}, {result}",
+            $"{JoinNames(forgetful)}: {Client} 2, lost a key",
+            FormatCount(client, granted.Length, result),
         ];
     }
+
+    private string FormatCount(int client, int grants, string result) =>
+        $"{Client.Label} {client}: {grants} of {Servers.Length}, {result}";
 }

@@ -6,11 +6,17 @@ using static Interview.Playback.Drawing.LanesScene;
 
 namespace Interview.Playback.Narrators.Lanes;
 
-/// <summary>Narrates hybrid logical clocks. Events appear in real-time order, positioned by timestamp.</summary>
-internal sealed class HlcNarrator : LanesNarrator
+/// <summary>Draws each event as its server's wall clock and its timestamp. A cause is left of its effects.</summary>
+internal sealed class HlcNarrator : Narrator
 {
-    protected override (string Id, string Name)[] Lanes =>
-        [.. Run.Trace.Lanes.Select(lane => (lane.Id, $"Server {lane.Id}"))];
+    private const double Begin = 0.5;
+
+    /// <summary>How far each lane is shifted against the one above, so that no two events seem simultaneous.</summary>
+    private const double Stagger = 0.2;
+
+    private List<string> Servers => field ??= [.. Run.Trace.Lanes.Select(lane => lane.Id)];
+
+    private double End => Stamped.Max(GetPosition) + 0.5;
 
     private IEnumerable<RunEvent> Stamped => Events.Where(runEvent => runEvent["pt"] is not null);
 
@@ -36,36 +42,32 @@ internal sealed class HlcNarrator : LanesNarrator
             new KeyFigure("Receiver behind by", Prose.FormatCount(GetFact("skew"), "tick")),
             isHybrid ? CreateFigure("Largest counter", "count") : CreateFigure("Misordered events", "misplaced"))
         {
-            Hint = HasSetting("script", "even-clocks")
-                ? "The clocks start in sync. The sliders move them forward."
-                : "A's clock starts ahead of B's. The sliders move them forward from there.",
+            Hint = isHybrid
+                ? "A timestamp is (latest time seen, counter). Switch to “Wall clock” to compare."
+                : "Each timestamp is whatever the server's own clock shows.",
+            SuggestedSetting = isHybrid ? "stamp" : null,
         };
     }
 
-    protected override void Fill(LanesScene picture)
+    public override StageScene Draw(Situation situation)
     {
-        picture.IsSorted = true;
-        picture.Ticks.Add(new Tick(End / 2, "sorted by timestamp →"));
-        picture.Marks.AddRange(Stamped.Select(CreateStampMark));
-        var receipts = GetEvents(TraceEventKind.Receive);
-        picture.Arrows.AddRange(receipts.Select(CreateMessageArrow));
-        if (receipts.FirstOrDefault(IsOutOfOrder) is { } receipt)
-        {
-            var sent = receipt.Cause!;
-            var lane = GetLane(receipt);
-            var ticks = Prose.FormatCount(GetSortKey(sent).Time - GetSortKey(receipt).Time, "tick");
-            var text = $"{ticks} behind {sent.Lane}";
-            picture.Zones.Add(
-                new Zone(lane, lane, GetStampPosition(receipt), GetStampPosition(sent), text) { Known = End });
-        }
+        var picture = new LanesScene([.. Servers.Select(id => $"Server {id}")]) { Begin = Begin, End = End };
+        picture.Ticks.Add(new Tick((Begin + End) / 2, "Dials are wall clocks. Labels are timestamps."));
+        picture.Marks.AddRange(Stamped.Select(CreateClock));
+        picture.Arrows.AddRange(GetEvents(TraceEventKind.Receive).Select(CreateMessageArrow));
+        return picture;
     }
+
+    public override double GetTime(int number) =>
+        Stamped.Where(runEvent => runEvent.Number <= number).Select(GetPosition).DefaultIfEmpty(Begin).Max();
 
     protected override IEnumerable<Moment> BuildMoments()
     {
         var receipts = GetEvents(TraceEventKind.Receive);
         var firstOutOfOrder = receipts.FirstOrDefault(IsOutOfOrder);
-        yield return CreateOpening(
-            $"{Lanes.Length} servers log what happens.",
+        yield return NarrateAt(
+            Begin,
+            $"{Servers.Count} servers log what happens.",
             HasSetting("stamp", "hybrid")
                 ? "Each timestamp has a time and a counter, and is always higher than any the server has received."
                 : "Each stamps events with its own wall clock.");
@@ -82,25 +84,27 @@ internal sealed class HlcNarrator : LanesNarrator
         yield return NarrateEnding();
     }
 
-    private Mark CreateStampMark(RunEvent runEvent) => new(
-        GetLane(runEvent), GetStampPosition(runEvent), GetStamp(runEvent), GetVerb(runEvent), Hue: GetHue(runEvent))
+    private Mark CreateClock(RunEvent runEvent)
     {
-        Known = GetX(runEvent),
-    };
+        var isMisordered = runEvent.Kind == TraceEventKind.Receive && IsOutOfOrder(runEvent);
+        var lane = Servers.IndexOf(runEvent.Lane);
+        return new Mark(lane, GetPosition(runEvent), GetStamp(runEvent), runEvent["pt"]!, Hue: GetHue(runEvent))
+        {
+            Look = isMisordered ? SceneStyle.Wrong : null,
+            Dial = runEvent.GetNumber("pt") / Stamped.Max(other => other.GetNumber("pt")) * 0.8,
+        };
+    }
 
     private Arrow CreateMessageArrow(RunEvent receipt)
     {
         var sent = receipt.Cause!;
-        var arrow = new Arrow(GetLane(sent), GetLane(receipt), GetStampPosition(sent), GetStampPosition(receipt))
+        var label = $"sent at {GetStamp(sent)}|{GetStamp(sent)}";
+        return new Arrow(
+            Servers.IndexOf(sent.Lane), Servers.IndexOf(receipt.Lane), GetPosition(sent), GetPosition(receipt), label)
         {
-            Known = GetX(receipt),
+            Look = IsOutOfOrder(receipt) ? SceneStyle.Wrong : null,
+            Hue = GetHue(sent),
         };
-        if (IsOutOfOrder(receipt))
-        {
-            return arrow with { Text = "out of order", Look = SceneStyle.Wrong };
-        }
-
-        return arrow;
     }
 
     private string ExplainReceipt(RunEvent receipt)
@@ -121,17 +125,15 @@ internal sealed class HlcNarrator : LanesNarrator
             var why = HasSetting("stamp", "hybrid")
                 ? "That holds no matter how far apart the clocks are."
                 : "That only holds because no receiver's clock is too far behind.";
-            return CreateEnding("Sort the logs by timestamp, and every cause comes before its effect.", why);
+            return NarrateAt(End, "Sort the logs by timestamp, and every cause comes before its effect.", why);
         }
 
-        return CreateEnding(
+        return NarrateAt(
+            End,
             "Sort the logs by timestamp, and an effect can come before its cause.",
             $"That's the case for {Prose.FormatCount(GetFact("misplaced"), "pair")} of events, "
                 + "and the logs don't say which clock is wrong.");
     }
-
-    private static string GetVerb(RunEvent runEvent) =>
-        runEvent.Kind switch { TraceEventKind.Send => "sent", TraceEventKind.Receive => "received", _ => "" };
 
     /// <summary>In the trace, "(l,c)" is the hybrid timestamp, and "pt" is the physical time.</summary>
     private string GetStamp(RunEvent runEvent) => runEvent[HasSetting("stamp", "hybrid") ? "(l,c)" : "pt"]!;
@@ -146,13 +148,21 @@ internal sealed class HlcNarrator : LanesNarrator
         return (parts[0], parts.ElementAtOrDefault(1));
     }
 
-    private double GetStampPosition(RunEvent runEvent)
+    private double GetPosition(RunEvent runEvent) => GetDepth(runEvent) + (Stagger * Servers.IndexOf(runEvent.Lane));
+
+    /// <summary>The length of the longest chain of events that ends with this one.</summary>
+    private int GetDepth(RunEvent? runEvent)
     {
-        var keys = Stamped.Select(GetSortKey).Distinct().Order().ToList();
-        return End * (keys.IndexOf(GetSortKey(runEvent)) + 0.4) / keys.Count;
+        if (runEvent is null)
+        {
+            return 0;
+        }
+
+        var previous = Stamped.LastOrDefault(other => other.Lane == runEvent.Lane && other.Number < runEvent.Number);
+        return 1 + Math.Max(GetDepth(previous), GetDepth(runEvent.Cause));
     }
 
-    private bool IsOutOfOrder(RunEvent receipt) => GetStampPosition(receipt) <= GetStampPosition(receipt.Cause!);
+    private bool IsOutOfOrder(RunEvent receipt) => GetSortKey(receipt).CompareTo(GetSortKey(receipt.Cause!)) <= 0;
 
     /// <summary>A server has the color of its clock's control.</summary>
     private static int GetHue(RunEvent runEvent) => runEvent.Lane switch { "A" => 1, "B" => 2, _ => 4 };

@@ -1,22 +1,29 @@
+using System.Globalization;
 using Interview.Playback.Drawing;
 using Interview.Playback.Steering;
 using Interview.Questions.Stories;
 using Interview.Simulation.Scenarios.LwwSkew;
-using Interview.Simulation.Traces;
 using static Interview.Playback.Drawing.LanesScene;
 
 namespace Interview.Playback.Narrators.Lanes;
 
-internal sealed class LwwSkewNarrator : LanesNarrator
+/// <summary>Draws two clocks, the writes that they stamp, and the write that replaces the other.</summary>
+internal sealed class LwwSkewNarrator : PhasesNarrator
 {
-    protected override (string Id, string Name)[] Lanes =>
+    private const int LaneA = 0;
+    private const int OwnerLane = 1;
+    private const double ClockAt = 0.2;
+    private const double StoredAt = 0.42;
+    private const double CopiedAt = 0.4;
+
+    protected override string[] Lanes => [.. Nodes.Select(node => node.Name)];
+
+    private (string Id, string Name)[] Nodes =>
         Model.HasOwner
             ? [("A", $"{NodeA.Label} A"), ("owner", "Owner"), ("B", $"{NodeB.Label} B")]
             : [("A", $"{NodeA.Label} A"), ("B", $"{NodeB.Label} B")];
 
-    protected override double TimeShare => 0.4;
-
-    protected override RunEvent LastEventOfStart => ListValues("A", "value").First().From;
+    private int LaneB => Nodes.Length - 1;
 
     private LwwSkewModel Model => field ??= new LwwSkewModel(Settings);
 
@@ -56,71 +63,146 @@ internal sealed class LwwSkewNarrator : LanesNarrator
             new KeyFigure("Loss window", Prose.FormatTime(GetFact("loss-window"))));
     }
 
+    public override StageScene DrawStart() => DrawPhases(1);
+
     public override StageScene DrawSteered(SteeredRun run, Situation steps)
     {
-        var lanes = new SteeredLanes(run, Lanes, _ => "");
-        lanes.AddValues("value", (bar, change) => bar with { Text = GetLabel(change), Hue = bar.Text == "A" ? 0 : 1 });
+        var lanes = new SteeredLanes(run, Nodes, _ => "");
+        lanes.AddValues("value", (bar, change) =>
+            bar with { Text = FormatLabel(change["value"], change["stamp"]), Hue = bar.Text == "A" ? 0 : 1 });
         lanes.AddViolation("B's write is lost");
         return lanes.Picture;
     }
 
-    protected override void Fill(LanesScene picture)
+    protected override IEnumerable<LanesPhase> ListPhases() =>
+    [
+        CreateFirstWrite(),
+        CreateSecondWrite(),
+        CreateMerge(),
+        .. Events.Where(runEvent => runEvent.Data is LwwTry).Select(CreateRetry),
+    ];
+
+    private LanesPhase CreateFirstWrite()
     {
-        foreach (var (value, from, to) in ListValues("A", "value").Concat(ListValues("B", "value")))
-        {
-            // B's lost tries are marked on its copy of A's write, where a long label would cover them.
-            var isCopyWithMarks = Model.Tries.Length > 1 && from.Lane == "B" && value == "A";
-            var label = isCopyWithMarks ? value : GetLabel(from);
-            var hue = value == "A" ? 0 : 1;
-            var isLost = to is not null && !InvariantHolds && value == "B";
-            picture.Bars.Add(new Bar(GetLane(from), GetX(from), GetX(to), label, hue, SceneStyle.Filled)
-            {
-                Lost = isLost ? GetX(to) : null,
-            });
-        }
-
-        if (GetDouble("skew") != 0 && !Model.HasOwner)
-        {
-            var first = ListValues("A", "value").First().From;
-            var text = $"its clock is {DescribeSkew()}";
-            picture.Marks.Add(new Mark(0, GetX(first), "", text, SceneStyle.Faint) { Known = 0 });
-        }
-
-        foreach (var retry in Events.Where(runEvent => runEvent.Data is LwwTry { Survives: false }))
-        {
-            var text = $"{((LwwTry)retry.Data!).Stamp}: lost";
-            picture.Marks.Add(new Mark(GetLane(retry), GetX(retry), "", text, SceneStyle.Wrong));
-        }
-
-        picture.Arrows.AddRange(GetEvents(TraceEventKind.Receive).Select(arrival =>
-            CreateArrow(arrival, arrival["value"] == arrival.Cause!.Lane ? "higher stamp wins" : "")));
-    }
-
-    protected override IEnumerable<Moment> BuildMoments()
-    {
-        var first = ListValues("A", "value").First().From;
-        var second = ListValues("B", "value").First().From;
-        yield return NarrateAt(
-            first,
-            $"A writes a key, and stamps it {first["stamp"]}.",
+        var write = Events.First(runEvent => runEvent["value"] == "A");
+        var phase = new LanesPhase(
+            $"First {Item}",
+            Model.HasHeard ? Events[write.Number + 1] : write,
+            $"A writes a key, and stamps it {Model.StampA}.",
             Model.HasOwner
                 ? "The key's owner numbers the writes, so no clock matters."
                 : $"Its clock is {DescribeSkew()}.");
-        var delay = GetDouble("delay") == 0 ? "Right after that" : $"{Prose.FormatTime(GetDouble("delay"))} later";
-        yield return NarrateAt(
-            second,
-            $"{delay}, B writes the same key, and stamps it {second["stamp"]}.",
-            HasSetting("heard") && HasSetting("stamp", "hybrid")
+        AddStamp(phase, LaneA, Model.Skew, Model.StampA);
+        if (!Model.HasOwner)
+        {
+            phase.Marks.Add(CreateClock(LaneB, 0));
+        }
+
+        // It lasts until one of B's tries replaces it. The first does so in phase 2, and each other a phase later.
+        var replacedAt = Model.Tries[^1].Survives ? 1 + Model.Tries.Length + GetCopyTime() : LanesPhase.Forever;
+        phase.Bars.Add(CreateBar(LaneA, StoredAt, replacedAt, "A", Model.StampA));
+        return phase;
+    }
+
+    private LanesPhase CreateSecondWrite()
+    {
+        var delay = Model.Delay == 0 ? "Right after that" : $"{Prose.FormatTime(GetDouble("delay"))} later";
+        var phase = new LanesPhase(
+            delay,
+            Events.First(runEvent => runEvent["value"] == "B"),
+            $"{delay}, B writes the same key, and stamps it {Model.StampB}.",
+            Model.HasHeard && HasSetting("stamp", "hybrid")
                 ? "It has heard from A, and a hybrid clock never falls behind a timestamp that it has seen."
                 : $"That's the last write. If the servers disagree, the higher {StampNoun} wins.");
-        var retries = Events.Where(runEvent => runEvent.Data is LwwTry).ToList();
-        var mergedAt = retries.Count == 0 ? End : GetTime(retries[0].Number - 1);
-        yield return NarrateMerge(mergedAt, isTie: first["stamp"] == second["stamp"]) with { IsKept = InvariantHolds };
-        foreach (var retry in retries)
+        if (Model.HasHeard)
         {
-            yield return NarrateRetry(retry, (LwwTry)retry.Data!);
+            phase.Arrows.Add(new Arrow(LaneA, LaneB, -0.3, Model.HasOwner ? 0 : ClockAt, "message") { Hue = 4 });
+        }
+
+        AddStamp(phase, LaneB, Model.Delay, Model.StampB);
+        var bar = CreateBar(LaneB, StoredAt, LanesPhase.Forever, "B", Model.StampB);
+        phase.Bars.Add(InvariantHolds ? bar : bar with { To = 1 + CopiedAt, Lost = 1 + CopiedAt });
+        return phase;
+    }
+
+    private LanesPhase CreateMerge()
+    {
+        var rule = Model.AreEqual
+            ? "The timestamps are equal, so the server's ID decides."
+            : $"It has the higher {StampNoun}.";
+        var result = InvariantHolds
+            ? "The last write survives."
+            : "B's client saw \"saved\", but its write is gone without an error.";
+        var phase = new LanesPhase(
+            Model.AreEqual ? "Sync: a tie" : $"Sync: the higher {StampNoun} wins|Higher one wins|Sync",
+            Events.TakeWhile(runEvent => runEvent.Data is not LwwTry).Last(),
+            $"The servers exchange their writes, and both keep {Model.Survivor}'s.",
+            $"{rule} {result}")
+        {
+            Decides = true,
+        };
+        var (from, to, hue) = InvariantHolds ? (LaneB, LaneA, 1) : (LaneA, LaneB, 0);
+        var isReplacedLater = !InvariantHolds && Model.Tries[^1].Survives;
+        var end = isReplacedLater ? Model.Tries.Length - 1 + ClockAt : LanesPhase.Forever;
+        phase.Arrows.Add(new Arrow(from, to, 0.1, CopiedAt) { Hue = hue });
+
+        // The clocks of B's later tries lie on this bar, and would cover a long label.
+        var label = Model.Tries.Length > 1 ? "A" : $"{Model.Survivor}'s {Item}|{Model.Survivor}";
+        phase.Bars.Add(new Bar(to, CopiedAt, end, label, hue, SceneStyle.Filled));
+        return phase;
+    }
+
+    private LanesPhase CreateRetry(RunEvent runEvent, int index)
+    {
+        var retry = (LwwTry)runEvent.Data!;
+        var phase = new LanesPhase(
+            $"Try {index + 2}: {(retry.Survives ? "kept" : "lost")}|Try {index + 2}",
+            runEvent,
+            $"B tries again, and stamps its write {retry.Stamp}.",
+            retry.Survives
+                ? "That beats A's timestamp, so it's kept."
+                : "That doesn't beat A's timestamp, so it's lost.");
+        phase.Marks.Add(CreateClock(LaneB, retry.At) with { Look = retry.Survives ? null : SceneStyle.Wrong });
+        if (retry.Survives)
+        {
+            phase.Bars.Add(CreateBar(LaneB, StoredAt, LanesPhase.Forever, "B", retry.Stamp));
+            phase.Arrows.Add(new Arrow(LaneB, LaneA, StoredAt, GetCopyTime()) { Hue = 1 });
+            phase.Bars.Add(CreateBar(LaneA, GetCopyTime(), LanesPhase.Forever, "B", retry.Stamp));
+        }
+
+        return phase;
+    }
+
+    /// <summary>When, within its phase, B's surviving write reaches A.</summary>
+    private double GetCopyTime() => InvariantHolds ? CopiedAt : 0.6;
+
+    /// <summary>Adds where a write's stamp comes from: the server's clock, or the key's owner.</summary>
+    private void AddStamp(LanesPhase phase, int lane, decimal reading, string stamp)
+    {
+        if (Model.HasOwner)
+        {
+            phase.Marks.Add(new Mark(OwnerLane, StoredAt, stamp, Look: SceneStyle.Faint));
+            phase.Arrows.Add(new Arrow(OwnerLane, lane, StoredAt, StoredAt + 0.1) { Hue = 4 });
+        }
+        else
+        {
+            phase.Marks.Add(CreateClock(lane, reading));
         }
     }
+
+    private Mark CreateClock(int lane, decimal reading)
+    {
+        // The largest reading is a third of a turn, so that milliseconds show as well as minutes.
+        var largest = Math.Max(Math.Abs(Model.Skew), Model.Tries[^1].At);
+        var seconds = reading.ToString("#,0.############", CultureInfo.InvariantCulture);
+        return new Mark(lane, ClockAt, $"{seconds} s", Hue: lane == LaneA ? 0 : 1)
+        {
+            Dial = largest == 0 ? 0 : (double)(reading / largest) / 3,
+        };
+    }
+
+    private Bar CreateBar(int lane, double from, double to, string writer, string stamp) =>
+        new(lane, from, to, FormatLabel(writer, stamp), writer == "A" ? 0 : 1, SceneStyle.Filled);
 
     private string DescribeSkew()
     {
@@ -134,29 +216,8 @@ internal sealed class LwwSkewNarrator : LanesNarrator
         return $"{Prose.FormatTime(Math.Abs(skew))} {direction}";
     }
 
-    private Moment NarrateMerge(double at, bool isTie)
-    {
-        var rule = isTie
-            ? "The timestamps are equal, so the server's ID decides."
-            : $"It has the higher {StampNoun}.";
-        var result = InvariantHolds
-            ? "The last write survives."
-            : "B's client saw \"saved\", but its write is gone without an error.";
-        return NarrateAt(
-            at, $"The servers exchange their writes, and both keep {Model.Survivor}'s.", $"{rule} {result}");
-    }
-
-    private Moment NarrateRetry(RunEvent runEvent, LwwTry retry) => NarrateAt(
-        retry == Model.Tries[^1] ? End : GetX(runEvent),
-        $"B tries again, and stamps its write {retry.Stamp}.",
-        retry.Survives ? "That beats A's timestamp, so it's kept." : "That doesn't beat A's timestamp, so it's lost.");
-
     /// <summary>An event omits the stamp if the write that it replaces had the same one.</summary>
-    private string GetLabel(RunEvent write)
-    {
-        var writer = write["value"];
-        return write["stamp"] is { } stamp
-            ? $"{writer}'s {Item}, stamped {stamp}|{writer}: {stamp}|{writer}"
-            : $"{writer}'s {Item}|{writer}";
-    }
+    private string FormatLabel(string? writer, string? stamp) => stamp is null
+        ? $"{writer}'s {Item}|{writer}"
+        : $"{writer}'s {Item}, stamped {stamp}|{writer}: {stamp}|{writer}";
 }

@@ -1,25 +1,29 @@
 using Interview.Playback.Drawing;
 using Interview.Questions.Stories;
 using Interview.Simulation.Scenarios.SchemaChange;
-using Interview.Simulation.Traces;
 using static Interview.Playback.Drawing.LanesScene;
 
 namespace Interview.Playback.Narrators.Lanes;
 
-internal sealed class SchemaChangeNarrator : LanesNarrator
+/// <summary>Draws the report, the migration's attempts, and the queue behind them, on an axis of seconds.</summary>
+internal sealed class SchemaChangeNarrator : Narrator
 {
     private const int ReportLane = 0;
     private const int MigrationLane = 1;
-    private const int AppLane = 2;
+    private const int QueueLane = 2;
 
-    protected override (string Id, string Name)[] Lanes =>
-        [("Report", "Report"), ("Migration", "Migration"), ("App", "App")];
+    /// <summary>More attempts than this would merge on the screen, so only some are drawn.</summary>
+    private const int MaxDrawnAttempts = 40;
 
-    protected override double TimeShare => 0.55;
+    private static readonly int[] TickSeconds = [1, 2, 5, 10, 20, 30, 60, 120, 300];
 
     private SchemaChangeModel Model => field ??= new SchemaChangeModel(Settings);
 
-    private RunEvent[] Attempts => GetEvents(TraceEventKind.Send, "Migration");
+    private double DoneAt => Model.Tries[^1].EndMs / 1000.0;
+
+    private double Begin => -0.04 * Math.Max(1, DoneAt);
+
+    private double End => 1.12 * Math.Max(1, DoneAt);
 
     /// <summary>Whether the timeout protects the app, however long the report and however large the table.</summary>
     private bool IsSafe => Model is { WorkMs: 0, TimeoutMs: > 0 and <= 1000 }
@@ -28,16 +32,9 @@ internal sealed class SchemaChangeNarrator : LanesNarrator
     public override ScenarioResult Summarize()
     {
         var wait = Prose.FormatTime(Model.Longest.ToDouble());
-        var blocked = (Model.Worst.EndMs - Model.Worst.StartMs) / 1000.0;
-        var cause = Model switch
-        {
-            { Worst.GetsLock: false } => $"[lock-timeout|{blocked} s timeout]",
-            { WorkMs: > 0 } => $"[change|{blocked} s to lock and rewrite]",
-            _ => $"[report|{blocked} s of the report]",
-        };
         var isPoolExhausted = Model.NoConnectionAfter is not null;
-        var isExact = (Model.Worst.EndMs - Model.Worst.StartMs) * GetInt("rate") % 1000 == 0;
         var outcome = isPoolExhausted ? GetOutcome(hasFailedOperation: true) : JudgeDesign(IsSafe);
+        var isSavedByTimeout = outcome == DesignOutcome.Holds && Model.Tries.Length > 1;
         return new(
             outcome,
             outcome switch
@@ -49,92 +46,79 @@ internal sealed class SchemaChangeNarrator : LanesNarrator
                     "No request waits long, but only because the table is small.",
                 DesignOutcome.Lucky => "No request waits long, but only because no long report is reading the table.",
                 _ when GetFact("waiting") == 0 => "No request has to wait for the migration.",
+                _ when isSavedByTimeout => $"The migration gives up and retries, so requests wait for {wait} at most.",
                 _ => $"Requests wait behind the migration for up to {wait}.",
             },
-            $"{cause} × [rate|{Prose.FormatNumber(GetInt("rate"))}/s] {(isExact ? '=' : '≈')} "
-                + $"{Prose.FormatNumber(GetFact("waiting"))} queued",
+            FormatFormula(),
             new KeyFigure("Longest wait", wait),
             new KeyFigure("Connection pool", isPoolExhausted ? "Exhausted" : "Big enough"),
-            new KeyFigure("Lock attempts", Prose.FormatNumber(GetFact("tries"))));
+            new KeyFigure("Lock attempts", Prose.FormatNumber(GetFact("tries"))))
+        {
+            Hint = isSavedByTimeout ? "Set the timeout to 0, and the migration waits for as long as it takes." : "",
+            SuggestedSetting = isSavedByTimeout ? "lock-timeout" : null,
+        };
     }
 
-    protected override void Fill(LanesScene picture)
+    public override StageScene Draw(Situation situation)
     {
-        picture.Bars.AddRange(
-            GetEvents(TraceEventKind.Send, "Report")
-                .Select(done => new Bar(
-                    ReportLane, Begin, GetX(done), "reads, and holds a shared lock|holds a lock|reads", Hue: 2)));
-        var retries = $"gives up {Model.Tries.Length - 1}×";
-        foreach (var attempt in Attempts)
+        var picture = new LanesScene("Report", "Migration", "App's queue") { Begin = Begin, End = End };
+        var step = TickSeconds.First(seconds => End / seconds <= 7);
+        picture.Ticks.AddRange(Enumerable.Range(0, (int)(End / step) + 1)
+            .Select(index => new Tick(index * step, $"{Prose.FormatNumber(index * step)} s")));
+        if (Model.ReportMs > 0)
         {
-            var end = FindNext(attempt, runEvent => runEvent is { Lane: "Migration", Kind: TraceEventKind.Receive })!;
-            var waitEnd = FindEndOfWait(attempt, end);
-            if (waitEnd != attempt)
-            {
-                picture.Bars.Add(new Bar(
-                    MigrationLane,
-                    GetX(attempt),
-                    GetX(waitEnd),
-                    "waits for an exclusive lock|waits for it|waits",
-                    Hue: 1,
-                    SceneStyle.Paused));
-            }
-
-            if (waitEnd != end)
-            {
-                var label = HasSetting("change", "change-type") ? "rewrites the table|rewrites" : "";
-                picture.Bars.Add(new Bar(MigrationLane, GetX(waitEnd), GetX(end), label, Hue: 0, SceneStyle.Filled));
-            }
-
-            var result = end.Data is MigrationEvent.GaveUp ? retries : "done";
-            picture.Marks.Add(new Mark(MigrationLane, GetX(end), "", result, Hue: 1));
+            const string Label = "reads the table, and holds a shared lock|holds a lock|reads";
+            picture.Bars.Add(new Bar(ReportLane, Begin, Model.ReportMs / 1000.0, Label, Hue: 2));
         }
 
-        FillQueue(picture);
+        var failed = Model.Tries[..^1];
+        var stride = 1 + (failed.Length / MaxDrawnAttempts);
+        foreach (var attempt in failed.Where((_, index) => index % stride == 0).Append(Model.Tries[^1]))
+        {
+            AddAttempt(picture, attempt);
+        }
+
+        if (!failed.IsEmpty)
+        {
+            var retries = $"gives up after {Prose.FormatTime(Model.TimeoutMs / 1000.0)}, {failed.Length}×";
+            picture.Marks.Add(new Mark(MigrationLane, failed[failed.Length / 3].EndMs / 1000.0, "", retries, Hue: 1));
+        }
+
+        picture.Marks.Add(new Mark(MigrationLane, DoneAt, "", "done", SceneStyle.Right));
+        return picture;
     }
 
-    /// <summary>Returns the event at which an attempt stops waiting for its lock.</summary>
-    private RunEvent FindEndOfWait(RunEvent attempt, RunEvent end)
+    public override double GetTime(int number) => Math.Min(End, Events[number].Seconds);
+
+    private void AddAttempt(LanesScene picture, MigrationAttempt attempt)
     {
-        if (end.Data is MigrationEvent.GaveUp)
+        var start = attempt.StartMs / 1000.0;
+        var end = attempt.EndMs / 1000.0;
+        var waitEnd = attempt.GetsLock ? (attempt.EndMs - Model.WorkMs) / 1000.0 : end;
+        if (waitEnd > start)
         {
-            return end;
+            const string Label = "waits for an exclusive lock|waits for it|waits";
+            picture.Bars.Add(new Bar(MigrationLane, start, waitEnd, Label, Hue: 1));
         }
 
-        if (Events[attempt.Number + 1].Data is MigrationEvent.LockGranted)
+        if (end > waitEnd)
         {
-            return attempt;
+            picture.Bars.Add(new Bar(MigrationLane, waitEnd, end, "rewrites the table|rewrites", 0, SceneStyle.Filled));
         }
 
-        return FindNext(attempt, runEvent => runEvent.Data is MigrationEvent.TableFreed)!;
-    }
-
-    /// <summary>The requests that wait behind the migration.</summary>
-    private void FillQueue(LanesScene picture)
-    {
-        foreach (var (_, first, _) in ListValues("App", "waiting").Where(count => count.Value == "1"))
+        // The full height is the connection pool, unless a queue outgrows it.
+        var height = attempt.Waiting / (double)Math.Max(Model.Worst.Waiting, Model.Connections);
+        var isTooLong = attempt.LongestWait.ToDouble() > 1;
+        picture.Ramps.Add(new Ramp(QueueLane, start, end, 0, height, isTooLong ? SceneStyle.Wrong : null)
         {
-            var end = FindNext(first, runEvent => runEvent["waiting"] == "0");
-            var longest = Events.Take(end?.Number ?? Events.Count).Last(runEvent => runEvent["waiting"] is not null);
-            var isLong = !InvariantHolds && (end ?? Events[^1]).Seconds - first.Seconds > 1;
-            picture.Bars.Add(new Bar(AppLane, GetX(first), GetX(end), "queued", Look: SceneStyle.Paused));
-            picture.Marks.Add(new Mark(AppLane, GetX(longest), longest["waiting"]!, "in line", Hue: 5));
-            if (isLong)
-            {
-                var wait = $"{Prose.FormatTime(GetFact("longest-wait"))} behind the migration";
-                picture.Zones.Add(new Zone(AppLane, AppLane, GetX(first), GetX(end), wait) { Known = End });
-            }
-        }
-
-        picture.Marks.InsertRange(
-            0,
-            GetEvents(TraceEventKind.Local, "App")
-                .Select(runEvent => new Mark(AppLane, GetX(runEvent), "", "no connection left", Hue: 5)));
+            HighText = attempt == Model.Worst ? Prose.FormatCount(attempt.Waiting, "request") : null,
+        });
     }
 
     protected override IEnumerable<Moment> BuildMoments()
     {
-        yield return CreateOpening(
+        yield return NarrateAt(
+            Begin,
             GetInt("report") > 0
                 ? $"A report will be reading the table for {Prose.FormatTime(GetInt("report"))}."
                 : "No report is running.",
@@ -143,14 +127,30 @@ internal sealed class SchemaChangeNarrator : LanesNarrator
             ? $"for {Prose.FormatTime(GetInt("lock-timeout") / 1000.0)} at most"
             : "as long as it takes";
         yield return NarrateAt(
-            Events[Attempts[0].Number + 1],
+            Model.Tries[0].EndMs / 2000.0,
             "The migration needs an exclusive lock on the table.",
             $"It waits {waitLimit}, and new requests line up behind it.");
-        yield return CreateEnding(
+        yield return NarrateAt(
+            End,
             GetFact("longest-wait") == 0
                 ? "No request has to wait."
                 : $"Requests wait for up to {Prose.FormatTime(GetFact("longest-wait"))}.",
             ExplainEnding());
+    }
+
+    private string FormatFormula()
+    {
+        var blockedMs = Model.Worst.EndMs - Model.Worst.StartMs;
+        var blocked = blockedMs / 1000.0;
+        var cause = Model switch
+        {
+            { Worst.GetsLock: false } => $"[lock-timeout|{blocked} s timeout]",
+            { WorkMs: > 0 } => $"[change|{blocked} s to lock and rewrite]",
+            _ => $"[report|{blocked} s of the report]",
+        };
+        var isExact = blockedMs * GetInt("rate") % 1000 == 0;
+        return $"{cause} × [rate|{Prose.FormatNumber(GetInt("rate"))}/s] {(isExact ? '=' : '≈')} "
+            + $"{Prose.FormatNumber(GetFact("waiting"))} queued";
     }
 
     private string ExplainEnding()

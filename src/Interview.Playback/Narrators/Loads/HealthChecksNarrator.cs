@@ -40,7 +40,6 @@ internal sealed class HealthChecksNarrator : RequestsNarrator
         Begin = -Margin,
         Pace = Margin / 2,
         CapacityLabel = "budget",
-        Cause = new(0, Detection, "Undetected"),
     };
 
     protected override IEnumerable<RequestPhase> ListPhases()
@@ -49,8 +48,6 @@ internal sealed class HealthChecksNarrator : RequestsNarrator
         yield return healthy with
         {
             Server = healthy.Server with { Look = null, Note = "Healthy" },
-            Flows = [.. healthy.Flows, CreateCalls(ServerToGate, FlowMark.Answer, "check passes")],
-            Marker = new(FlowMark.Answer, "check"),
             Why = $"Your budget is {Prose.FormatCount(AllowedErrors, "error")} an hour.",
         };
         var failed = GetFact("failed");
@@ -66,9 +63,7 @@ internal sealed class HealthChecksNarrator : RequestsNarrator
             {
                 Gate = phase.Gate with { Start = failuresPerPhase * (check - 1), End = failuresPerPhase * check },
                 Server = phase.Server with { Start = failed * (check - 1) / count, End = failed * check / count },
-                Flows = [.. phase.Flows, CreateCalls(ServerToGate, FlowMark.Failure, null, failuresPerPhase)],
                 Seconds = 10.0 / count,
-                Marker = new(FlowMark.Failure, Signal),
                 Why = check == count ? why : null,
                 ResultAt = 1,
             };
@@ -77,7 +72,7 @@ internal sealed class HealthChecksNarrator : RequestsNarrator
         var removed = CreatePhase(Detection + Margin, $"After {Prose.FormatTime(Detection)}, S1 is out.", 0, 0);
         yield return removed with
         {
-            Gate = new("S1 removed", SceneStyle.Paused) { Opening = 1 },
+            Gate = removed.Gate with { Note = "S1 is removed", Start = GetInt("threshold"), End = GetInt("threshold") },
             Server = removed.Server with { Look = SceneStyle.Lost, Start = failed, End = failed },
             Why = "The healthy servers take its share.",
         };
@@ -91,8 +86,8 @@ internal sealed class HealthChecksNarrator : RequestsNarrator
         }
 
         var comparison = InvariantHolds ? "within" : "over";
-        return $"A dead server gets traffic until it's noticed: {Prose.FormatCount(Errors.Failed, "error")}, "
-            + $"{comparison} the budget.";
+        return $"A dead server is removed after {Prose.FormatTime(Detection)}: "
+            + $"{Prose.FormatCount(Errors.Failed, "error")}, {comparison} the budget.";
     }
 
     private string FormatFormula()
@@ -122,15 +117,14 @@ internal sealed class HealthChecksNarrator : RequestsNarrator
         return new(
             to,
             caption,
-            new("S1 in rotation", Note: note) { Capacity = GetInt("threshold") },
+            new("", Note: note) { Capacity = GetInt("threshold") },
             server with { Look = SceneStyle.Wrong, Note = "Dead" },
-            CreateStream(ClientsToGate, FlowMark.Call, rate, "sent"),
-            CreateStream(GateToServer, FlowMark.Call, rate * share, "to S1"),
+            CreateStream(ClientsToGate, FlowMark.Call, rate, ""),
+            CreateStream(GateToServer, FlowMark.Call, rate * share, ""),
             new(GateToBranch, FlowMark.Call, rate * (1 - share)),
             new(GateToBranch, FlowMark.Retry, retries),
-            CreateStream(ServerToGate, FlowMark.Failure, rate * failingShare, "fail"),
-            new(GateToClients, FlowMark.Failure, errors),
-            CreateStream(GateToClients, FlowMark.Answer, rate - errors, "OK"))
+            new(ServerToGate, FlowMark.Failure, rate * failingShare),
+            new(GateToClients, FlowMark.Failure, errors))
         { Seconds = 2, Branch = new("{0} healthy", SceneStyle.Right, others, others) };
     }
 }

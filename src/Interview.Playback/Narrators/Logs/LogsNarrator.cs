@@ -17,9 +17,4 @@ internal abstract class LogsNarrator : StepNarrator
     /// <summary>The action that sets a node's cells and the note next to them.</summary>
     protected static string FormatCells(string node, IEnumerable<string> cells, string note = "") =>
         $"{node}: [{JoinNames(cells)}] {note}";
-
-    /// <summary>The value of a lane's variable after an event, or null if it isn't set yet.</summary>
-    protected string? FindValueAt(RunEvent last, string lane, string variable) =>
-        Events.Take(last.Number + 1)
-            .LastOrDefault(runEvent => runEvent.Lane == lane && runEvent[variable] is not null)?[variable];
 }

@@ -4,7 +4,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Playback.Narrators.Logs;
 
-internal sealed class RaftFigure8Narrator : SnapshotsNarrator
+internal sealed class RaftFigure8Narrator : LogsNarrator
 {
     private static readonly string[] Servers = CreateNames("S", 5);
 
@@ -17,6 +17,7 @@ internal sealed class RaftFigure8Narrator : SnapshotsNarrator
     public override ScenarioResult Summarize()
     {
         var wins = GetFact("can-win") > 0;
+        var isSavedByRule = !CountsAnyTerm && wins && GetFact("copies") > 2;
         var sentenceIfHolds = (CountsAnyTerm, wins) switch
         {
             (true, true) => "Raft's commit rule is off, but S1 crashes before it can commit too early.",
@@ -28,17 +29,21 @@ internal sealed class RaftFigure8Narrator : SnapshotsNarrator
             JudgeDesign(!CountsAnyTerm),
             InvariantHolds
                 ? sentenceIfHolds
-                : "With Raft's commit rule off, S1 commits an old entry by count, and S5 overwrites it.",
-            wins
-                ? "Voters compare terms, not copies: S5's term 3 beats term 2"
-                : "S5's last term 3 < [reach|term 4] on a majority",
+                : "With Raft's commit rule off, S5 overwrites an entry that S1 committed.",
+            (wins, isSavedByRule) switch
+            {
+                (_, true) => "Raft's rule: a leader only counts the copies of entries from [rule|its own term]",
+                (true, _) => "Voters compare terms, not copies: S5's term 3 beats term 2",
+                _ => "S5's last term 3 < [reach|term 4] on a majority",
+            },
             new("Old entry's copies", $"{GetFact("copies")} of 5"),
             CreateFigure("S1 committed it", "old-committed"),
             new("Votes for S5", $"{GetFact("votes")} of 5"))
         {
-            Hint = InvariantHolds || Wording.HidesFix
-                ? "Outlined: committed by S1. The entry of term 1, which all share, is left out."
-                : "The rule: a leader only commits by count in its own term. Outlined: committed by S1.",
+            Hint = isSavedByRule
+                ? "Switch to “Any term”, and S1 commits the entry that S5 erases."
+                : "Outlined: committed by S1. The entry of term 1, which all share, is left out.",
+            SuggestedSetting = isSavedByRule ? "rule" : null,
         };
     }
 
@@ -50,71 +55,77 @@ internal sealed class RaftFigure8Narrator : SnapshotsNarrator
         return new LogsScene(new Situation("", "", Rows, [CreateStep(crash, "", "", [.. logs, "S5 down"])]));
     }
 
-    protected override IEnumerable<Snapshot> BuildSnapshots()
+    protected override IEnumerable<Moment> BuildMoments()
     {
         var crash = GetEvents(TraceEventKind.Crash, "S1")[0];
-        var copies = GetFact("copies");
-        var decision = GetFact("old-committed") > 0 ? "commits it" : "doesn't commit";
-        yield return CreateSnapshot(
+        yield return CreateStep(
             Events[5],
-            "S1 leads term 4, and has an old entry",
-            "S1 leads term 4. Its entry from term 2 is on two of five servers.",
-            "Each cell is a log entry, labeled with its term.",
+            "S1 leads term 4. Its old entry, from term 2, is on two of five servers.",
+            "Each cell is a log entry. S5 led term 3, and its entry is on no other server.",
             Servers.Select(server => FormatLog(Events[5], server)));
-        yield return CreateSnapshot(
-            Events[crash.Number - 1],
-            HasSetting("reach") && !CountsAnyTerm
-                ? $"{copies} of 5 have the new entry: S1 commits both"
-                : $"{copies} of 5 have it: S1 {decision}",
-            $"S5 goes down. The old entry is on {copies} of the 5 servers, and S1 {decision}.",
-            CountsAnyTerm
-                ? "Here, S1 commits any entry that's on a majority."
-                : "A commit takes an entry from S1's own term on a majority.",
-            [
-                "S5 down", copies > 2 ? "S1 -> S3: term 2" : "",
-                .. Servers[..4].Select(server => FormatLog(crash, server)),
-            ]);
+        yield return NarrateCount(crash);
         yield return NarrateElection(crash);
         if (GetFact("can-win") > 0)
         {
-            yield return NarrateRepair(crash);
+            yield return NarrateRepair();
         }
     }
 
-    private Snapshot NarrateRepair(RunEvent crash)
+    private Moment NarrateCount(RunEvent crash)
+    {
+        var copies = GetFact("copies");
+        var isCommitted = GetFact("old-committed") > 0;
+        var why = (CountsAnyTerm, isCommitted) switch
+        {
+            (true, _) => "Here, S1 commits any entry that's on a majority.",
+            (_, true) => "Its own entry from term 4 is on a majority, and that commits everything before it.",
+            _ => "Raft's rule: a leader only counts the copies of entries from its own term.",
+        };
+        return CreateStep(
+            Events[crash.Number - 1],
+            $"S5 goes down. The old entry is on {copies} of the 5 servers, "
+                + $"and S1 {(isCommitted ? "commits" : "doesn't commit")} it.",
+            why,
+            [
+                "S5 down", copies > 2 ? "S1 -> S3: term 2" : "",
+                .. Servers[1..4].Select(server => FormatLog(crash, server)),
+                FormatLog(crash, "S1", $"term 2 on {copies} of 5: {(isCommitted ? "committed" : "not committed")}"),
+            ]);
+    }
+
+    private Moment NarrateRepair()
     {
         var losers = HasSetting("returns") ? Servers[..(int)GetFact("copies")] : ["S2"];
-        var note = InvariantHolds ? "replaces term 2" : "replaces term 2!";
-        return CreateSnapshot(
+        var note = InvariantHolds ? "replaces term 2" : "was committed!";
+        return CreateStep(
             null,
-            $"S5 erases the {(InvariantHolds ? "uncommitted" : "committed")} entry",
             $"S5 replaces the old entry on {Prose.FormatList(losers)} with its own.",
             InvariantHolds
                 ? "No leader had called it committed, so no client was told it was saved."
                 : "S1 had called it committed, so a client may have been told it was saved.",
             [
                 HasSetting("returns") ? "S1 up" : "",
-                FormatLog(crash, "S5"),
+                HasSetting("returns") ? "S1 (follower)" : "",
                 $"S5 -> {JoinNames(losers)}: term 3",
                 .. losers.Select(server => FormatLog(Events[^1], server, note)),
             ]);
     }
 
-    private Snapshot NarrateElection(RunEvent crash)
+    private Moment NarrateElection(RunEvent crash)
     {
         // The last voter is S5 itself.
         var voters = Run.Find("voters")!.Value.Text.Split(' ')[..^1];
         var wins = GetFact("can-win") > 0;
-        return CreateSnapshot(
+        var votes = $"{GetFact("votes")} of 5 votes";
+        return CreateStep(
             GetEvents(TraceEventKind.Timer, "S5")[0],
-            $"S1 crashes. S5 {(wins ? "wins" : "loses")} the election",
-            $"S1 crashes. S5 comes back, and gets {GetFact("votes")} of 5 votes.",
-            "Voters only compare the last entry of a log, and S5's is from term 3.",
+            $"S1 crashes. S5 comes back, and gets {votes}.",
+            "Voters only compare the last entry of a log, and S5's is from term 3. Copies don't count.",
             [
-                "S1 down", "S5 up",
+                "S1 down", "S5 up", $"{JoinNames(voters)} -> S5: yes",
                 .. Servers[1..4].Select(
-                    server => FormatLog(crash, server, voters.Contains(server) ? "votes for S5" : "says no")),
-                $"{JoinNames(voters)} -> S5: yes", FormatLog(crash, "S5", wins ? "wins" : "loses"),
+                    server => FormatLog(crash, server, voters.Contains(server) ? "votes for S5" : "refuses S5")),
+                wins ? "S5 (leader)" : "", FormatLog(crash, "S5", $"{(wins ? "wins" : "loses")} with {votes}"),
             ]);
     }
 

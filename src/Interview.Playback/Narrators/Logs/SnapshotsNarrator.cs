@@ -8,13 +8,6 @@ internal abstract class SnapshotsNarrator : LogsNarrator
 {
     private Snapshot[] Snapshots => field ??= [.. BuildSnapshots()];
 
-    public sealed override StageScene DrawResult(Situation situation)
-    {
-        var scene = Draw(situation);
-        var focus = Array.FindIndex(Snapshots, snapshot => snapshot.IsFocus);
-        return scene is SnapshotsScene snapshots && focus >= 0 ? snapshots with { Focus = focus } : scene;
-    }
-
     protected abstract IEnumerable<Snapshot> BuildSnapshots();
 
     protected sealed override IEnumerable<Moment> BuildMoments() => Snapshots.Select(snapshot => snapshot.Moment);
@@ -37,11 +30,7 @@ internal abstract class SnapshotsNarrator : LogsNarrator
         RunEvent? last, string caption, string happens, string why, params IEnumerable<string> actions) =>
         new(caption, CreateStep(last, happens, why, actions));
 
-    protected sealed record Snapshot(string Caption, Moment Moment)
-    {
-        /// <summary>Whether this step decides the run. If one does, the result dims the others.</summary>
-        public bool IsFocus { get; init; }
-    }
+    protected sealed record Snapshot(string Caption, Moment Moment);
 
     private sealed record SnapshotsScene : StepScene
     {
@@ -54,7 +43,5 @@ internal abstract class SnapshotsNarrator : LogsNarrator
         public override string Kind => "logs";
 
         public string[] Captions { get; }
-
-        public int? Focus { get; init; }
     }
 }

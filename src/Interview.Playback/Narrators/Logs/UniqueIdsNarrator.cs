@@ -1,6 +1,7 @@
 using Interview.Playback.Drawing;
+using Interview.Playback.Narrators.Lanes;
 using Interview.Questions.Stories;
-using Interview.Simulation.Scenarios.UniqueIds;
+using Interview.Simulation.Scenarios;
 using Interview.Simulation.Traces;
 
 namespace Interview.Playback.Narrators.Logs;
@@ -12,26 +13,20 @@ internal sealed class UniqueIdsNarrator : LogsNarrator
 
     protected override string[] Hues => [" ms", "server", "counter", "ID", "bits"];
 
-    protected override string Stage => Settings.Text("scheme") switch
-    {
-        "clock" or "clock-checked" => "Order A / Clock / Order B / Database",
-        "random" => "Each ID / All IDs / Database",
-        _ => $"{JoinRow(Servers)} / Database",
-    };
+    protected override string Stage =>
+        HasSetting("scheme", "random") ? "Each ID / All IDs / Database" : $"{JoinRow(Servers)} / Database";
 
     private string[] Servers =>
         [.. Run.Trace.Lanes.Select(lane => Prose.Capitalize(lane.Id)).Skip(1).Take(MaxServers)];
 
     public override ScenarioResult Summarize()
     {
-        var pauseMs = GetFact("pause");
         return new(
-            JudgeDesign(Settings.Text("scheme") is "clock-checked" or "blocks" or "random"),
-            DescribeResult(pauseMs),
+            JudgeDesign(Settings.Text("scheme") is "blocks" or "random"),
+            DescribeResult(),
             Cause,
             CreateFigure("Created", "created"),
-            CreateFigure("Out of order", "out-of-order"),
-            new("Paused for", $"{Prose.FormatNumber(pauseMs)} ms"))
+            CreateFigure("Out of order", "out-of-order"))
         {
             Hint = Settings.Text("scheme") switch
             {
@@ -42,20 +37,18 @@ internal sealed class UniqueIdsNarrator : LogsNarrator
         };
     }
 
+    protected override Narrator ChooseFor(Settings settings) =>
+        settings.Text("scheme") is "clock" or "clock-checked" ? new ClockIdsNarrator() : this;
+
     protected override IEnumerable<Moment> BuildMoments()
     {
         var opening = CreateStep(
             null, "Every order needs a unique ID.", "The servers create them.", "Database: no orders");
-        var moments = Settings.Text("scheme") switch
-        {
-            "clock" or "clock-checked" => NarrateClock(),
-            "random" => NarrateRandom(),
-            _ => NarrateServers(),
-        };
+        var moments = HasSetting("scheme", "random") ? NarrateRandom() : NarrateServers();
         return [opening, .. moments];
     }
 
-    private string DescribeResult(double pauseMs)
+    private string DescribeResult()
     {
         if (HasSetting("scheme", "random"))
         {
@@ -67,43 +60,9 @@ internal sealed class UniqueIdsNarrator : LogsNarrator
             return $"{Prose.FormatCount(GetFact("twice"), "order gets", "orders get")} an ID that's taken.";
         }
 
-        if (pauseMs > 0)
-        {
-            return $"No ID repeats, but the server issues none for {Prose.FormatTime(pauseMs / 1000)}.";
-        }
-
-        return Settings.Text("scheme") switch
-        {
-            "clock" => "No ID repeats, but only because the clock never goes back.",
-            "region-counter" => "No ID repeats, but only because there's one order.",
-            _ => "Every order gets its own ID.",
-        };
-    }
-
-    private IEnumerable<Moment> NarrateClock()
-    {
-        const int ChangeMs = UniqueIdsModel.ChangeMs;
-        var start = ChangeMs - Math.Max(1, GetInt("set-back"));
-        var change = GetEvents(TraceEventKind.Local).LastOrDefault();
-        yield return CreateStep(
-            Events.Last(stored => stored.Seconds < ChangeMs / 1000.0),
-            $"The server creates IDs until its clock shows {ChangeMs - 1} ms.",
-            "An ID consists of a millisecond timestamp, the server's number, and a counter.",
-            $"Order A: {FormatFirstId(start)}", $"Clock: runs on to {ChangeMs} ms", "Database: all IDs are new");
-        if (change is not null)
-        {
-            var reaction = InvariantHolds ? "waits" : "doesn't notice";
-            yield return CreateStep(
-                change,
-                $"The clock is set back to {start} ms.",
-                "That happens when a clock that ran fast is corrected.",
-                $"Clock: jumps back from {ChangeMs} to {start} ms, and the server {reaction}");
-        }
-
-        yield return InvariantHolds
-            ? CreateEnding("The clock reaches a new millisecond.", $"Order B: {FormatFirstId(ChangeMs)}")
-            : CreateEnding(
-                "The same milliseconds come again.", $"Order A, Order B: {FormatFirstId(start)} same ID!");
+        return HasSetting("scheme", "region-counter")
+            ? "No ID repeats, but only because there's one order."
+            : "Every order gets its own ID.";
     }
 
     private IEnumerable<Moment> NarrateRandom()
@@ -129,7 +88,7 @@ internal sealed class UniqueIdsNarrator : LogsNarrator
             var (id, rule) = Settings.Text("scheme") switch
             {
                 "blocks" => ($"[ID {block!.Split('–')[0]}]", $"has reserved {block}"),
-                "same-number" => (FormatFirstId(0), ""),
+                "same-number" => ("[0 ms, server 1, counter 0]", ""),
                 _ => ("[ID 1]", "counts from 1"),
             };
             string[] actions = save["created twice"] == "0"
@@ -149,14 +108,8 @@ internal sealed class UniqueIdsNarrator : LogsNarrator
         return CreateStep(null, happens, Verdict.Reason, action, $"Database: {note}{MarkWrong(!InvariantHolds)}");
     }
 
-    /// <summary>The cells of the first ID that server 1 creates in a millisecond.</summary>
-    private static string FormatFirstId(int millisecond) => $"[{millisecond} ms, server 1, counter 0]";
-
     private string Cause => Settings.Text("scheme") switch
     {
-        "clock" => $"{Settings.Highlight("set-back", " ms")} repeated × {Settings.Highlight("rate", " per ms")} "
-            + Equation.FormatResult(GetFact("twice")),
-        "clock-checked" => $"The server waits out the {Settings.Highlight("set-back", " ms")} that would repeat",
         "same-number" => "Two servers use the [scheme|same server number]",
         "random" => $"{Prose.FormatCount(GetInt("ids"), "ID")} drawn from 2^{Settings.Highlight("bits")} values",
         "blocks" => "The database hands out each [scheme|block] once",
