@@ -1,4 +1,3 @@
-using Interview.Architecture.Tests;
 using Interview.Questions.Checking;
 
 namespace Interview.Questions.Tests.Checking;
@@ -19,9 +18,9 @@ public sealed class HeadlineValuesTests
     public void Lint_fails_if_the_key_or_the_headline_is_not_the_runs(
         string id, string good, string bad, string problem)
     {
-        var source = ShippedContent.Bank.Find(id)!.Source;
+        var source = OwnBank.Bank.Find(id)!.Source;
 
-        var question = ShippedContent.Bank.Restore(id, source.Replace(good, bad, StringComparison.Ordinal));
+        var question = OwnBank.Bank.Restore(id, source.Replace(good, bad, StringComparison.Ordinal));
 
         Assert.StartsWith(problem, Assert.Single(AnswerProof.Lint(question)).Problem, StringComparison.Ordinal);
     }

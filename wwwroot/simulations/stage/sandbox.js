@@ -16,9 +16,9 @@ import { color, saying } from "./paint.js";
 const [cut, cutOneWay] = ["x", "o"];
 const minWideWidth = 480;
 /** In a narrow picture, the logs go below the cluster, where there's room for only a few. */
-const maxNarrowLogs = 3;
+const [maxNarrowLogs, minHeightWithLogs] = [3, 235];
 
-export const getMinHeight = () => 235;
+export const getMinHeight = () => 200;
 
 /** @param {Act[]} acts @param {Link} link @param {number} now */
 const findLastAct = (acts, { ends }, now) =>
@@ -55,7 +55,7 @@ export function draw({ stretch, servers, acts, logCaption, end }, now, { w, h })
       .map((link) => ({ ...link, isCut: link.act?.kind === cut })),
   };
   const isNarrow = w < minWideWidth;
-  const hasLogs = !isNarrow || servers <= maxNarrowLogs;
+  const hasLogs = !isNarrow || (servers <= maxNarrowLogs && h >= minHeightWithLogs);
   const ringHeight = isNarrow && hasLogs ? h - 30 - 20 * servers : h;
   const layout = layOut(moment, w, h, hasLogs, { isNarrow, ringHeight, stretch: 2.2 });
   return [
