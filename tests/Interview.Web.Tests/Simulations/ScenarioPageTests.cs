@@ -87,7 +87,7 @@ public sealed class ScenarioPageTests(App app)
     }
 
     [Theory]
-    [InlineData("/scenarios/raft-election", "/sandbox?system=raft")]
+    [InlineData("/scenarios/quorum", "/sandbox?system=quorum&servers=3")]
     [InlineData("/guides/consensus/raft-election", "/sandbox?system=raft")]
     [InlineData("/sandbox", "/scenarios/raft-election")]
     [InlineData("/sandbox", "/guides/consensus/raft-election")]

@@ -70,7 +70,7 @@ public sealed class SteeringTests(App app)
     [Fact]
     public async Task A_link_replays_a_run_under_other_settings_as_far_as_it_goes()
     {
-        var run = await Steer("quorum", $"S1 {Stores}", "The reader asks", "S2 answers");
+        var run = await Steer("quorum?w=1&r=1", $"S1 {Stores}", "The reader asks", "S2 answers");
 
         var link = run.QuerySelector("scenario-page")!.GetAttribute("data-address")!.Split("run=")[1];
         var stricter = await _browser.Page($"/scenarios/quorum?w=2&follow=yes&was={link}");
