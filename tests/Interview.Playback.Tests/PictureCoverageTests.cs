@@ -22,8 +22,8 @@ public sealed class PictureCoverageTests
 
     [Theory]
     [InlineData("concurrency", 61, 35)]
-    [InlineData("replication", 17, 67)]
-    [InlineData("failures", 19, 33)]
+    [InlineData("replication", 31, 48)]
+    [InlineData("failures", 43, 17)]
     [InlineData("consensus", 10, 24)]
     public void The_core_subjects_keep_their_pictures(string subject, int minOwnRuns, int maxWithNothing)
     {
@@ -45,7 +45,8 @@ public sealed class PictureCoverageTests
         }
 
         var tabs = AnswerTab.ListAll(question, []);
-        var runsSettings = question.Run is null or { Options.IsEmpty: true } && tabs.Any(tab => tab.Response is not null);
+        var hasOptionRuns = question.Run is { Options.IsEmpty: false };
+        var runsSettings = !hasOptionRuns && tabs.Any(tab => tab.Response is not null);
         if (runsSettings || tabs.Any(tab => !tab.IsCorrect && RunOwner.IsOwnRun(question, tab)))
         {
             return Picture.OwnRun;

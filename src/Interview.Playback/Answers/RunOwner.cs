@@ -45,7 +45,7 @@ public sealed record RunOwner(string Label, bool IsOpenAnswer)
     public static RunOwner OfOnlyPicture(bool showsFix, bool isCorrectOpen) =>
         showsFix ? CorrectFix with { IsOpenAnswer = isCorrectOpen } : WhatHappens;
 
-    /// <summary>Whether the answer decides what runs, instead of only making a claim about the question's run.</summary>
+    /// <summary>Whether the answer decides what runs, instead of only making a claim about the run.</summary>
     public static bool IsOwnRun(Question question, AnswerTab tab)
     {
         // Whoever accepts a false claim is shown the settings that refute it.

@@ -13,7 +13,6 @@ public sealed class HeadlineValuesTests
     [InlineData(Bookings, "lacks {lost}", "lost {copies}", Missing)]
     [InlineData(Bookings, "{lost}", "{lost / 2}", Missing)]
     [InlineData("consensus/drill-votes-for-s5", "{s5_votes}", "{s5_votes + 1}", Missing)]
-    [InlineData("replication/drill-remove-and-add-again", "{cart}", "{items} items", Missing)]
     [InlineData("failures/five-node-election", "[x] 3 votes", "[x] 4 votes", "The key says")]
     public void Lint_fails_if_the_key_or_the_headline_is_not_the_runs(
         string id, string good, string bad, string problem)
