@@ -88,6 +88,11 @@ public sealed class DrillTests
     {
         Assert.DoesNotContain(script.Drills, drill => drill
             is { Predictions: [] } or { Options: [] } or { ModelCause: null } or { ModelPrice: null });
+        Assert.All(script.Drills, drill => Assert.All(drill.Predictions.Index(), prediction =>
+        {
+            Assert.False(prediction.Item is { Answer: null } or { Headline: null }, prediction.Item.Ask);
+            Assert.NotEmpty(drill.GetReason(prediction.Index));
+        }));
         Assert.DoesNotContain(script.Points, point => point is { Model: null, Drills: null });
     });
 

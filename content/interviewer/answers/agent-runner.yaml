@@ -372,8 +372,9 @@ curveballs:
         The lease ends at second 30. The new worker saves a step at 32, and the old one saves that step at 65, both with
         plain updates. What's stored?
       right: The old worker's decision
-      fact: stored=A
       wrong: [The new worker's decision, "Both decisions, in order", "Neither one, as they conflict"]
+      answer: if(stored = 'A', 'old worker', 'new worker')
+      headline: "The {answer}'s decision is stored: A wakes up, and overwrites B's."
     variants:
       - settings: pause=18&ttl=25
         ask: >-
@@ -381,15 +382,24 @@ curveballs:
           seconds. The next worker waits for the lease, reads the history, and saves, too. Both use plain updates. Whose
           save is lost?
         right: Neither worker's
-        fact: stored=B; lost=none
         wrong: [The first worker's, The next worker's, Both workers']
+        answer: if(lost = 'none', 'neither worker', 'next worker')
+        headline: >-
+          {if(lost = 'none', 'Neither worker', 'The next worker')}'s save is lost: A saves at second {a_writes}, within
+          its lease.
+        why: >-
+          It wakes up and writes while its lease is still valid, so its successor reads that write. That's luck: a
+          longer pause would lose data.
       - settings: ttl=12&renewal=on&pause-start=9
         ask: >-
           Suppose the first worker takes a 12-second lease at second 0, and renews it every 4 seconds. It hangs from
           second 9 to 69. When can another worker take over?
         right: At second 20
-        fact: b-granted=20
         wrong: [At second 21, At second 24, At second 69]
+        answer: b_granted
+        headline: Another worker can take over at second {answer}, when the lease expires.
+        why: >-
+          The last renewal before the freeze is at second 8, and it's good for 12 seconds. A frozen process can't renew.
     fixes:
       - fix: Have the database reject writes with an older lease number
         outcome: holds
@@ -419,23 +429,29 @@ curveballs:
         Suppose we make 80 calls a second, with three attempts each. Above 100 a second, all calls time out. How many a
         second succeed after the slowdown?
       right: "0"
-      fact: goodput-at-end=0
       wrong: ["80", "100", "33"]
+      answer: goodput_at_end
+      headline: After the slowdown, {answer} calls a second succeed.
+      why: While everything fails, the load is 80 × 3 = 240 a second. That's above 100, so everything keeps failing.
     variants:
       - settings: load=30
         ask: >-
           We make 30 calls a second, with up to three attempts each. Above 100 a second, all calls time out. How many a
           second succeed once things settle after the slowdown?
         right: "30"
-        fact: goodput-at-end=30
         wrong: ["0", "10", "90"]
+        why: >-
+          Even with every retry, the load is only 30 × 3 = 90 a second. That's below 100, so calls succeed again, and
+          the retries stop.
       - settings: load=70&attempts=5
         ask: >-
           We make 70 calls a second, with up to five attempts each. Above 100 a second, all calls time out. A brief
           slowdown overloads the provider. How many attempts a second does it get long afterward?
         right: "350"
-        fact: offered=350
         wrong: ["70", "100", "240"]
+        answer: if(recovers, goodput_at_end, offered)
+        headline: Long after the slowdown, the provider still gets {answer} attempts a second.
+        why: While everything fails, the load is 70 × 5 = 350 a second. That's above 100, so everything keeps failing.
     fixes:
       - fix: Cap retries at 10% of all model calls, in the gateway
         outcome: holds

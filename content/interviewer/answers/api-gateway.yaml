@@ -289,23 +289,25 @@ curveballs:
         Five instances share 1,000 requests a second. Three failed checks, 10 seconds apart, remove one. How many
         requests fail?
       right: 6,000
-      fact: failed=6000
       wrong: ["2,000", "30,000", "200"]
+      answer: failed
+      headline: "{answer} requests fail before the dead instance is removed."
+      why: It gets 200 requests a second, and 3 failed checks take 30 seconds.
     variants:
       - settings: servers=4&rate=2000&interval=5&threshold=4
         ask: >-
           Four instances share 2,000 requests a second. Four failed checks, 5 seconds apart, remove one. Without
           retries, how many requests fail?
         right: "10,000"
-        fact: failed=10000
         wrong: ["2,500", "6,000", "7,500"]
+        why: It gets 500 requests a second, and 4 failed checks take 20 seconds.
       - settings: servers=10&interval=15&threshold=2
         ask: >-
           Ten instances share 1,000 requests a second. Two failed checks, 15 seconds apart, remove one. Without retries,
           how many requests fail?
         right: "3,000"
-        fact: failed=3000
         wrong: ["4,500", "6,000", "30,000"]
+        why: It gets 100 requests a second, and 2 failed checks take 30 seconds.
     fixes:
       - fix: Retry refused connections on another instance
         outcome: holds
@@ -349,23 +351,25 @@ curveballs:
         Users make 40 requests a second. The apps and the gateway each make three attempts. While all fail, how many a
         second reach the service?
       right: "360"
-      fact: offered=360
       wrong: ["120", "240", "40"]
+      answer: offered
+      headline: While all fail, {answer} requests a second reach the service.
+      why: "Each layer multiplies the attempts of the one above: 40 × 3 × 3."
     variants:
       - settings: load=30&attempts=4
         ask: >-
           Users make 30 requests a second. The apps and the gateway each make four attempts. While all fail, how many a
           second reach the service?
         right: "480"
-        fact: offered=480
         wrong: ["120", "240", "360"]
+        why: "Each layer multiplies the attempts of the one above: 30 × 4 × 4."
       - settings: load=50&attempts=2&layers=3
         ask: >-
           Users make 50 requests a second. The apps, the gateway, and a sidecar behind it each make two attempts. While
           all fail, how many a second reach the service?
         right: "400"
-        fact: offered=400
         wrong: ["200", "300", "1,350"]
+        why: "Each layer multiplies the attempts of the one above: 50 × 2 × 2 × 2."
     fixes:
       - fix: Give each layer a retry budget of 10%
         outcome: holds
@@ -418,23 +422,25 @@ curveballs:
         The node needs it to verify 5,000 requests a second. Suppose a request that misses fetches the key, which takes
         100 ms. How many fetches go out?
       right: "500"
-      fact: recomputes=500
       wrong: ["1", "50", "5,000"]
+      answer: store_load
+      headline: "{answer} fetches go out to the login service, which can serve {store} at once."
+      why: 5,000 requests a second miss for 100 ms, until the first load returns.
     variants:
       - settings: rate=8000&recompute=20
         ask: >-
           The node gets 8,000 requests a second. Each request that misses fetches the key, which takes 20 ms. How many
           fetches go out?
         right: "160"
-        fact: recomputes=160
         wrong: ["400", "500", "8,000"]
+        why: 8,000 requests a second miss for 20 ms, until the first load returns.
       - settings: rate=1500&recompute=2000
         ask: >-
           The node gets 1,500 requests a second. Each request that misses fetches the key, which takes 2 seconds. How
           many fetches go out?
         right: "3,000"
-        fact: recomputes=3000
         wrong: ["1", "500", "1,500"]
+        why: 1,500 requests a second miss for 2 seconds, until the first load returns.
     fixes:
       - fix: Keep using the old key while one request fetches it
         outcome: holds
@@ -471,23 +477,31 @@ curveballs:
         It gets 1,000 requests a second, and fails each instantly. Suppose we allow 100 in flight, and don't retry. How
         many calls reach it?
       right: 60,000
-      fact: failed-calls=60000
       wrong: ["100", "6,000", "1,000"]
+      answer: failed_calls
+      headline: "{answer} calls reach the failing service."
+      why: >-
+        That's 1,000 a second for 60 seconds. A limit on calls in flight never applies, because each call fails
+        instantly.
     variants:
       - settings: rate=400&outage=30
         ask: >-
           It's down for 30 seconds instead. It gets 400 requests a second, and fails each instantly. Suppose we allow 50
           in flight, and don't retry. How many calls reach it?
         right: "12,000"
-        fact: failed-calls=12000
         wrong: ["50", "1,500", "60,000"]
+        why: >-
+          That's 400 a second for 30 seconds. A limit on calls in flight never applies, because each call fails
+          instantly.
       - settings: rate=50&outage=120
         ask: >-
           It's down for two minutes instead. It gets 50 requests a second, and fails each instantly. Suppose we allow
           200 in flight, and don't retry. How many calls reach it?
         right: "6,000"
-        fact: failed-calls=6000
         wrong: ["10,000", "24,000", "60,000"]
+        why: >-
+          That's 50 a second for 120 seconds. A limit on calls in flight never applies, because each call fails
+          instantly.
     fixes:
       - fix: Stop calling after five failures, and probe every 5 seconds
         outcome: holds

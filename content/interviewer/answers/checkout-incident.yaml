@@ -263,23 +263,27 @@ curveballs:
         A feature flag caused the overload. A server can handle 100 calls a second, and beyond that, all time out.
         Customers keep starting 80. If we wait, what does its load do?
       right: It stays at 240
-      fact: offered=240
       wrong: [It drains to 80, It grows without limit, It levels off at 100]
+      answer: if(recovers, goodput_at_end, offered)
+      headline: The server's load ends up at {answer} a second, and stays there.
+      why: While everything fails, the load is 80 × 3 = 240 a second. That's above 100, so everything keeps failing.
     variants:
       - settings: load=25
         ask: >-
           Take a quieter server. It can handle 100 calls a second again, and beyond that, all time out. Customers keep
           starting 25, each with up to three attempts. If we wait, where does its load end up?
         right: At 25 a second
-        fact: goodput-at-end=25
         wrong: [At 75 a second, At 100 a second, At 240 a second]
+        why: >-
+          Even with every retry, the load is only 25 × 3 = 75 a second. That's below 100, so calls succeed again, and
+          the retries stop.
       - settings: load=65&attempts=5
         ask: >-
           The app tries five times instead. An overloaded server can handle 100 calls a second, and beyond that, all
           time out. Customers keep starting 65. If we wait, where does its load end up?
         right: At 325 a second
-        fact: offered=325
         wrong: [At 65 a second, At 100 a second, At 240 a second]
+        why: While everything fails, the load is 65 × 5 = 325 a second. That's above 100, so everything keeps failing.
     fixes:
       - fix: Allow one retry for every ten checkouts
         outcome: holds
@@ -383,23 +387,31 @@ curveballs:
         The server commits an order, and dies before it publishes the event that adds loyalty points. The queue delivers
         at least once, and dead-letters failures. Where can we find the event?
       right: In neither of the queues
-      fact: outcome=row, no event
       wrong: [In the dead-letter queue, In the main queue, "In the queue, after a redelivery"]
+      answer: if(event, 'main queue', 'neither of the queues')
+      headline: "The event is in {answer}: it was never published."
+      why: A queue's guarantees start only once it has the event.
     variants:
       - settings: crash=after
         ask: >-
           The server commits the order, and publishes to a durable queue, which confirms. It dies only then instead,
           before it answers the customer. What's left?
         right: Both the order and the event
-        fact: row=yes; event=yes
         wrong: ["The order, but not the event", "The event, but not the order", Neither the order nor the event]
+        answer: if(row and event, 'both the order and the event', 'the order, but not the event')
+        headline: The crash leaves {answer}.
+        why: >-
+          The crash comes after both writes, so nothing is lost. That's luck: a moment earlier, it would have come
+          between them.
       - settings: crash=before
         ask: >-
           The server is meant to commit the order, and then publish. It dies just before the commit instead. The queue
           delivers at least once. What's left?
         right: Neither the order nor the event
-        fact: row=no; event=no
         wrong: ["The order, but not the event", "The event, but not the order", Both the order and the event]
+        answer: if(row or event, 'the order, but not the event', 'neither the order nor the event')
+        headline: The crash leaves {answer}.
+        why: Nothing was committed, so nothing is inconsistent. Only a crash between the two writes does harm.
     fixes:
       - fix: Derive the event from the database's change log
         outcome: holds
@@ -432,23 +444,31 @@ curveballs:
         The worker makes one call at a time, without a pause. Each takes 1 ms, and a failed one is retried at once. How
         many calls go out in that minute?
       right: 60,000
-      fact: failed-calls=60000
       wrong: ["3,000", "180,000", "1,000"]
+      answer: failed_calls
+      headline: "{answer} calls go out to the failing loyalty service."
+      why: >-
+        At 1 ms each, the worker makes 1,000 calls a second, for 60 seconds. The faster a call fails, the sooner the
+        next one goes out.
     variants:
       - settings: rate=200
         ask: >-
           The worker makes one call at a time, without a pause. Each takes 5 ms, and a failed one is retried at once.
           How many calls go out in that minute?
         right: "12,000"
-        fact: failed-calls=12000
         wrong: ["200", "3,000", "60,000"]
+        why: >-
+          At 5 ms each, the worker makes 200 calls a second, for 60 seconds. The faster a call fails, the sooner the
+          next one goes out.
       - settings: rate=10&outage=120
         ask: >-
           The outage lasts two minutes instead. The worker makes one call at a time, without a pause. Each takes 100
           ms, and a failed one is retried at once. How many calls go out during the outage?
         right: "1,200"
-        fact: failed-calls=1200
         wrong: ["6,000", "12,000", "60,000"]
+        why: >-
+          At 100 ms each, the worker makes 10 calls a second, for 120 seconds. The faster a call fails, the sooner the
+          next one goes out.
     fixes:
       - fix: Put a circuit breaker around the loyalty call
         outcome: holds

@@ -243,26 +243,36 @@ curveballs:
       price: The node has to track leases, and a rejected fill means an extra miss.
     prediction:
       ask: >-
-        A reader misses, loads, and stores. A writer commits and deletes. Of the 10 interleavings, how many leave the
-        old price cached?
-      right: "1"
-      fact: stale=1
-      wrong: ["3", "5", "9"]
+        A reader misses, and loads the old price. A writer commits a new one, and deletes the key. Then the reader
+        stores what it loaded, with no TTL. How long is the old price cached?
+      right: Until the next change
+      wrong: [Until the next read, Until the delete is applied, Not at all]
+      answer: if(old_price_leaves, 'until the delete', 'until the next change')
+      headline: "The old price stays cached {answer}: the reader stores it after the delete."
+      why: The delete found nothing to remove, and no TTL will.
     variants:
       - settings: ttl=60&stall=20
         ask: >-
           A reader loads the old price, stalls, and stores it 20 seconds after the delete. Entries live for 60 seconds.
           How long after the delete does the old price leave the cache?
         right: 80 seconds
-        fact: stale-for=60
         wrong: [20 seconds, 40 seconds, 60 seconds]
+        answer: stall + stale_for
+        headline: |-
+          The old price leaves the cache {answer} seconds after the delete.
+          It's stored after {stall} seconds, and then lives for {stale_for}.
+        why: The TTL starts when the reader stores the entry, not when it loaded the price.
       - settings: policy=delete-twice&stall=2&again=5&ttl=60
         ask: >-
           Suppose the writer deletes the key at second 0, and again at 5. A slow reader stores the old price at second
           2, with a TTL of 60 seconds. How long is it cached from then on?
         right: 3 seconds
-        fact: stale-for=3
         wrong: [5 seconds, 58 seconds, 60 seconds]
+        answer: stale_for
+        headline: The old price is cached for {answer} seconds, until the second delete.
+        why: >-
+          It's stored at second 2, and deleted at 5. A reader that stalled past the second delete would leave it for the
+          whole TTL.
     fixes:
       - fix: Give each miss a token that a delete cancels
         outcome: holds
@@ -289,21 +299,23 @@ curveballs:
     prediction:
       ask: It gets 4,000 reads a second, and takes 50 ms to load. If every miss queries the database, how many do?
       right: About 200
-      fact: recomputes=200
       wrong: [About 50, "About 4,000", About 80]
+      answer: store_load
+      headline: "{answer} misses query the database, which can run {store} at once."
+      why: 4,000 reads a second miss for 50 ms, until the first load returns.
     variants:
       - settings: rate=6000&recompute=20
         ask: It gets 6,000 reads a second, and takes 20 ms to load. If every miss queries the database, how many do?
         right: About 120
-        fact: recomputes=120
         wrong: [About 200, About 300, "About 6,000"]
+        why: 6,000 reads a second miss for 20 ms, until the first load returns.
       - settings: rate=500&recompute=400&keys=10
         ask: >-
           Ten entries expire together instead. Each gets 500 reads a second, and takes 400 ms to load. If every miss
           queries the database, how many do?
         right: About 2,000
-        fact: store-load=2000
         wrong: [About 10, About 200, "About 5,000"]
+        why: For each one, 500 reads a second miss for 400 ms, which makes 200. There are 10 of them.
     fixes:
       - fix: Have the node pick one reader to load it while the rest wait
         outcome: holds
@@ -331,23 +343,31 @@ curveballs:
     prediction:
       ask: Suppose keys are hashed over 20 nodes. What share of all reads does that product's node get?
       right: About 17%
-      fact: hottest-share=17.2%
       wrong: [About 5%, About 13%, About 65%]
+      answer: round(100 * hottest_share, 0)
+      headline: The product's node gets about {answer}% of all reads.
+      why: >-
+        That's the product's 13%, plus about 4% from the other keys on its node. Hashing spreads keys, not the load of
+        one key.
     variants:
       - settings: keys=100
         ask: >-
           The product gets 19% of all reads instead. Suppose keys are hashed over 20 nodes. What share of all reads does
           its node get?
         right: About 23%
-        fact: hottest-share=22.9%
         wrong: [About 1%, About 5%, About 17%]
+        why: >-
+          That's the product's 19%, plus about 4% from the other keys on its node. Hashing spreads keys, not the load of
+          one key.
       - settings: keys=1000000&shards=100
         ask: >-
           The product gets 7% of all reads instead. Suppose keys are hashed over 100 nodes. What share of all reads does
           its node get?
         right: About 8%
-        fact: hottest-share=7.8%
         wrong: [About 1%, About 17%, About 23%]
+        why: >-
+          That's the product's 7%, plus about 0.8% from the other keys on its node. Hashing spreads keys, not the load
+          of one key.
     fixes:
       - fix: Keep the top keys in each app server for a second
         outcome: holds

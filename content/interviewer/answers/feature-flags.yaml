@@ -279,23 +279,29 @@ curveballs:
         The relays can accept 1,000 connections a second, and a rejection costs a fifth as much. Servers retry every
         second. When are all back?
       right: Never
-      fact: offline=never back
       wrong: [In 20 seconds, In 100 seconds, In 24 seconds]
+      answer: if(back_in_a_minute, 'in 20 seconds', 'never')
+      headline: "The servers {answer} get back in: the relays are busy rejecting them."
+      why: Rejecting 19,000 servers a second would take almost four times the relays' capacity.
     variants:
       - settings: capacity=500&rejection=0
         ask: >-
           The relays can accept 500 connections a second, and a rejection costs them nothing. The 20,000 servers retry
           every second. When are all back?
         right: In 40 seconds
-        fact: offline=40
         wrong: [In 20 seconds, In 200 seconds, Never]
+        answer: offline
+        headline: All servers are back in {answer} seconds.
+        why: With free rejections, 500 get in every second, and 20,000 ÷ 500 is 40.
       - settings: clients=4000&capacity=5000
         ask: >-
           Only 4,000 servers reconnect instead. The relays can accept 5,000 connections a second, and a rejection costs
           a fifth as much. Servers retry every second. When are all back?
         right: Within a second
-        fact: offline=1
         wrong: [In 4 seconds, In 40 seconds, Never]
+        answer: if(offline <= 1, 'within a second', 'never')
+        headline: All servers are back {answer}, and none is rejected.
+        why: The relays can accept all 4,000 at once, so no one retries.
     fixes:
       - fix: Have each server wait a random 0 to 20 seconds
         outcome: holds
@@ -335,23 +341,28 @@ curveballs:
         Say the rules change every second. She reloads once a second, alternating between a current server and one 4
         seconds behind. How many of 10 loads go back to older rules?
       right: "5"
-      fact: drops=5
       wrong: ["2", "4", "1"]
+      answer: drops
+      headline: "{answer} of the 10 loads go back to older rules."
+      why: Every read of the slower one is 3 seconds older than the read before it.
     variants:
       - settings: lag-a=6&lag-b=8&every=3
         ask: >-
           Say the rules change every second. She reloads every 3 seconds, alternating between servers that are 6 and 8
           seconds behind. How many of 10 loads go back to older rules?
         right: "0"
-        fact: drops=0
         wrong: ["2", "5", "10"]
+        why: >-
+          The two are 2 seconds apart, and 3 seconds pass between reads, so even the slower one has moved past what you
+          saw. Quicker reads would go backward.
       - settings: lag-a=7&lag-b=0&every=2
         ask: >-
           Say the rules change every second. She reloads every 2 seconds, alternating between a server 7 seconds behind
           and a current one, in that order. How many of 10 loads get older rules than the load before?
         right: "4"
-        fact: drops=4
         wrong: ["0", "5", "7"]
+        why: >-
+          Each switch to the slower one goes backward. It serves five of the reads, but the first has nothing before it.
     fixes:
       - fix: Carry a minimum version of the rules in each user's session
         outcome: holds
@@ -382,23 +393,29 @@ curveballs:
         Suppose the three updates can arrive in any order, and a server applies each as it comes. How many of the 6
         orders end with the flag off?
       right: "2"
-      fact: right=2
       wrong: ["3", "5", "6"]
+      answer: right
+      headline: |-
+        The flag ends up off in {answer} of the {orders} orders.
+        Here's one of the other {wrong}.
+      why: The newest update stays only if it arrives last, and each of the three updates is last in 2 of the 6 orders.
     variants:
       - settings: events=4
         ask: >-
           There are four updates instead: 10%, 25%, 50%, and off. They can arrive in any order, and a server applies
           each as it comes. How many of the 24 orders end with the flag off?
         right: "6"
-        fact: right=6
         wrong: ["1", "2", "12"]
+        why: >-
+          The newest update stays only if it arrives last, and each of the four updates is last in 6 of the 24 orders.
       - settings: events=5
         ask: >-
           There are five updates instead: four percentages, and then off. They can arrive in any order, and a server
           applies each as it comes. How many of the 120 orders end with the flag off?
         right: "24"
-        fact: right=24
         wrong: ["1", "2", "6"]
+        why: >-
+          The newest update stays only if it arrives last, and each of the five updates is last in 24 of the 120 orders.
     fixes:
       - fix: Number the changes, and skip any below the current one
         outcome: holds
@@ -428,23 +445,25 @@ curveballs:
         A script turns off 10 flags a second for a minute. Then the leader dies, with its replica 2 seconds behind. How
         many flags are on again?
       right: "20"
-      fact: lost=20
       wrong: ["120", "600", "580"]
+      answer: lost
+      headline: "{answer} flags are on again after the failover."
+      why: That's 10 changes a second for the 2 seconds of lag. The replica has all the earlier ones.
     variants:
       - settings: rate=30&lag=5
         ask: >-
           A script turns off 30 flags a second for 20 seconds. Then the leader dies, with its replica 5 seconds behind.
           How many flags are on again?
         right: "150"
-        fact: lost=150
         wrong: ["20", "450", "600"]
+        why: That's 30 changes a second for the 5 seconds of lag. The replica has all the earlier ones.
       - settings: rate=80&lag=0.5
         ask: >-
           A script turns off 80 flags a second for 10 seconds. Then the leader dies, with its replica half a second
           behind. How many flags are on again?
         right: "40"
-        fact: lost=40
         wrong: ["80", "760", "800"]
+        why: That's 80 changes a second for the 500 ms of lag. The replica has all the earlier ones.
     fixes:
       - fix: Confirm changes through a majority-replicated log
         outcome: holds

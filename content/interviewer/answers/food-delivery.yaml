@@ -291,23 +291,31 @@ curveballs:
         Suppose the order is committed, and the next step was to publish to a queue with at-least-once delivery. How
         often is the event delivered?
       right: Not at all
-      fact: deliveries=0
       wrong: [Exactly once, Once or more, Exactly twice]
+      answer: if(deliveries = 0, 'not at all', if(deliveries = 1, 'exactly once', 'twice'))
+      headline: "The event is delivered {answer}: it never reaches the queue."
+      why: At-least-once delivery starts only once the queue has the event.
     variants:
       - settings: crash=after
         ask: >-
           Suppose we commit the order, publish its event, and crash after the queue acknowledges it instead. Nothing
           else fails, and no one retries. How often is the event delivered?
         right: Exactly once
-        fact: deliveries=1
         wrong: [Not at all, Twice, Until we restart]
+        headline: The event is delivered {answer}.
+        why: >-
+          The crash comes after both writes, so nothing is lost. That's luck: a moment earlier, it would have come
+          between them.
       - settings: order=outbox&relay-duplicates=on
         ask: >-
           Suppose the event is committed with the order. A relay publishes it, crashes before marking it as sent, and
           restarts. Nothing deduplicates, and nothing else fails. How often is it delivered?
         right: Twice
-        fact: deliveries=2
         wrong: [Not at all, Exactly once, Three times]
+        headline: The event is delivered {answer}, so the restaurant cooks two meals.
+        why: >-
+          Publishing and recording that it was published are two writes again, so after a restart, the event goes out
+          once more. The consumer has to deduplicate.
     fixes:
       - fix: Save the event in the order's transaction, for a relay
         outcome: holds
@@ -345,23 +353,36 @@ curveballs:
         Suppose three updates can reach the phone in any sequence, and it shows each as it comes. How many of the 6
         sequences end on a wrong state?
       right: "4"
-      fact: wrong=4
       wrong: ["1", "2", "3"]
+      answer: wrong
+      headline: |-
+        The app ends on a wrong state in {answer} of the {orders} sequences.
+        Here's one of them.
+      why: >-
+        The newest update stays only if it arrives last, and each of the three updates is last in 2 of the 6 orders.
+        That leaves 4.
     variants:
       - settings: events=4
         ask: >-
           Four updates can reach the phone in any sequence, and it shows each as it comes. How many of the 24 sequences
           end on a wrong state?
         right: "18"
-        fact: wrong=18
         wrong: ["4", "6", "16"]
+        why: >-
+          The newest update stays only if it arrives last, and each of the four updates is last in 6 of the 24 orders.
+          That leaves 18.
       - settings: events=5
         ask: >-
           Five updates can reach the phone in any sequence, and it shows each as it comes. How many of the 120 sequences
           end on the right state?
         right: "24"
-        fact: right=24
         wrong: ["40", "60", "96"]
+        answer: right
+        headline: |-
+          The app ends on the right state in {answer} of the {orders} sequences.
+          Here's one of the other {wrong}.
+        why: >-
+          The newest update stays only if it arrives last, and each of the five updates is last in 24 of the 120 orders.
     fixes:
       - fix: Send a version with every update, and ignore lower ones
         outcome: holds
@@ -433,23 +454,31 @@ curveballs:
       ask: >-
         The rush lasts five minutes, and the queue is first in, first out. How long does the last of those orders wait?
       right: 150 seconds
-      fact: oldest-age=150
       wrong: [50 seconds, 100 seconds, 300 seconds]
+      answer: oldest_age
+      headline: The last order of the rush waits {answer} seconds.
+      why: >-
+        The queue grows by 100 orders a second for 300 seconds, to 30,000. At 200 a second, working through that takes
+        150 seconds.
     variants:
       - settings: rate=500
         ask: >-
           500 orders a second come in instead, for five minutes. The workers pass on 200, first in, first out. How long
           does the last of those orders wait?
         right: 450 seconds
-        fact: oldest-age=450
         wrong: [150 seconds, 180 seconds, 300 seconds]
+        why: >-
+          The queue grows by 300 orders a second for 300 seconds, to 90,000. At 200 a second, working through that takes
+          450 seconds.
       - settings: rate=250&burst=120
         ask: >-
           250 orders a second come in instead, for two minutes. The workers pass on 200, first in, first out. How long
           does the last of those orders wait?
         right: 30 seconds
-        fact: oldest-age=30
         wrong: [50 seconds, 120 seconds, 150 seconds]
+        why: >-
+          The queue grows by 50 orders a second for 120 seconds, to 6,000. At 200 a second, working through that takes
+          30 seconds.
     fixes:
       - fix: Start 50% more workers ahead of the game
         outcome: holds

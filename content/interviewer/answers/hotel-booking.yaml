@@ -380,16 +380,20 @@ curveballs:
         Suppose each transaction locks its old night, then its new one, with nothing to interrupt a wait. Both have
         their first lock. How many of them finish?
       right: Neither
-      fact: deadlocks=2; aborts=0
       wrong: [Only the older one, Only the newer one, Both]
+      answer: if(all_end, 'both', 'neither')
+      headline: "Once both have their first lock, {answer} finishes: each waits for the other."
     variants:
       - settings: t1=ba&t2=ba
         ask: >-
           Both guests move from Saturday to Friday instead, and Friday has room. Each transaction locks its old night,
           then its new one, with nothing to interrupt a wait. How many of them finish?
         right: Both, in every interleaving
-        fact: deadlocks=0; aborts=0
         wrong: ["Neither, if they overlap", Only the one that's first, Only the one that's last]
+        answer: if(all_end, 'both, in every interleaving', 'neither, if they overlap')
+        headline: "The transactions that finish: {answer}."
+        why: >-
+          Both lock Saturday first, so the second one waits there, holding nothing. A deadlock needs a cycle of waits.
     fixes:
       - fix: Always lock both nights in date order
         outcome: holds
@@ -426,23 +430,29 @@ curveballs:
         Suppose the booking is committed, and the next step was to publish to a durable queue. What's there after the
         restart?
       right: The booking, and no update
-      fact: outcome=row, no event
       wrong: ["The booking, and its update", "No booking, and no update", "An update, and no booking"]
+      answer: >-
+        if(row, if(event, 'the booking, and its update', 'the booking, and no update'), if(event, 'an update, and no
+        booking', 'no booking, and no update'))
+      headline: After the restart, there's {answer}.
+      why: A durable queue keeps only what has reached it.
     variants:
       - settings: crash=after
         ask: >-
           Suppose we commit the booking, and a durable queue acknowledges its update. We crash after that instead,
           before answering the guest, who doesn't retry. What's there after the restart?
         right: The booking, and its update
-        fact: outcome=row and event
         wrong: ["The booking, and no update", "No booking, and no update", "An update, and no booking"]
+        why: >-
+          The crash comes after both writes, so nothing is lost. That's luck: a moment earlier, it would have come
+          between them.
       - settings: order=outbox&crash=before
         ask: >-
           Suppose the booking and its update are to be saved in one transaction, for a relay to publish. We crash before
           the commit instead, and no one retries. What's there after the restart?
         right: No booking, and no update
-        fact: outcome=neither
         wrong: ["The booking, and no update", "The booking, and its update", "An update, but not the booking"]
+        why: Both are in one transaction, so the crash rolls both back. Whenever it comes, there's both or neither.
     fixes:
       - fix: Write to an outbox table in the same commit
         outcome: holds
@@ -475,23 +485,35 @@ curveballs:
         The site applies each count as it arrives. In how many of the 6 orders does it end up offering a room that's
         gone?
       right: "4"
-      fact: wrong=4
       wrong: ["2", "3", "5"]
+      answer: wrong
+      headline: |-
+        The site offers a room that's gone in {answer} of the {orders} orders.
+        Here's one of them.
+      why: >-
+        The newest count stays only if it arrives last, and each of the three counts is last in 2 of the 6 orders. That
+        leaves 4.
     variants:
       - settings: events=4
         ask: >-
           We send 3, 2, 1, and 0 instead, and the site applies each count as it arrives. In how many of the 24 orders
           does it end up sold out?
         right: "6"
-        fact: right=6
         wrong: ["8", "12", "18"]
+        answer: right
+        headline: |-
+          The site ends up sold out in {answer} of the {orders} orders.
+          Here's one of the other {wrong}.
+        why: The newest count stays only if it arrives last, and each of the four counts is last in 6 of the 24 orders.
       - settings: events=5
         ask: >-
           We send 4, 3, 2, 1, and 0 instead, and the site applies each count as it arrives. In how many of the 120
           orders does it end up offering a room that's gone?
         right: "96"
-        fact: wrong=96
         wrong: ["24", "60", "80"]
+        why: >-
+          The newest count stays only if it arrives last, and each of the five counts is last in 24 of the 120 orders.
+          That leaves 96.
     fixes:
       - fix: Have the site keep the count with the highest version
         outcome: holds

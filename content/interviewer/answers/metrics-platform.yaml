@@ -315,23 +315,31 @@ curveballs:
         For five minutes, a partition gets 500 batches a second, and its writer handles 200. How long does the last of
         those batches wait?
       right: 450 seconds
-      fact: oldest-age=450
       wrong: [180 seconds, 300 seconds, 750 seconds]
+      answer: oldest_age
+      headline: The last batch of the burst waits {answer} seconds.
+      why: >-
+        The queue grows by 300 batches a second for 300 seconds, to 90,000. At 200 a second, working through that takes
+        450 seconds.
     variants:
       - settings: capacity=400
         ask: >-
           For five minutes, a partition gets 500 batches a second, and its writer handles 400, in order. How long does
           the last of those batches wait?
         right: 75 seconds
-        fact: oldest-age=75
         wrong: [300 seconds, 375 seconds, 450 seconds]
+        why: >-
+          The queue grows by 100 batches a second for 300 seconds, to 30,000. At 400 a second, working through that
+          takes 75 seconds.
       - settings: capacity=125&burst=60
         ask: >-
           For one minute, a partition gets 500 batches a second, and its writer handles 125, in order. How long does the
           last of those batches wait?
         right: 180 seconds
-        fact: oldest-age=180
         wrong: [45 seconds, 60 seconds, 75 seconds]
+        why: >-
+          The queue grows by 375 batches a second for 60 seconds, to 22,500. At 125 a second, working through that takes
+          180 seconds.
     fixes:
       - fix: Cap the queue at 3,000 batches, and drop debug lines first
         outcome: holds
@@ -367,23 +375,31 @@ curveballs:
         1,000 metric names are hashed over 100 shards. The biggest has 13% of the samples, and the next 7%. What share
         does the busiest shard get?
       right: About 14%
-      fact: hottest-share=14%
       wrong: [About 1%, About 3%, About 50%]
+      answer: round(100 * hottest_share, 0)
+      headline: The busiest shard gets about {answer}% of all samples.
+      why: >-
+        That's the biggest metric's 13%, plus a little from the other names on its shard. Hashing spreads keys, not the
+        load of one key.
     variants:
       - settings: exponent=1.5
         ask: >-
           1,000 metric names are hashed over 100 shards. The biggest has 39% of the samples, and the next, on another
           shard, has 14%. What share does the busiest shard get?
         right: About 39%
-        fact: hottest-share=39%
         wrong: [About 1%, About 14%, About 53%]
+        why: >-
+          That's the biggest metric's 39%, plus a little from the other names on its shard. Hashing spreads keys, not
+          the load of one key.
       - settings: remedy=salt&k=10&hot-keys=2
         ask: >-
           The three biggest of 1,000 metrics have 13%, 7%, and 4.5% of the samples. We hash the names over 100 shards,
           and split the top two ten ways each. What share does the busiest shard get?
         right: About 5%
-        fact: hottest-share=5%
         wrong: [About 1%, About 14%, About 39%]
+        why: >-
+          The top two are spread thin, so the third metric's shard is now the busiest: its 4.5%, plus a little from
+          other names.
     fixes:
       - fix: Partition by a hash of the metric name and its labels
         outcome: holds
@@ -421,23 +437,29 @@ curveballs:
         Suppose agents send 60 batches a second, with up to three attempts each. Above 100 a second, every call times
         out. How many a second succeed after the slowdown ends?
       right: "0"
-      fact: goodput-at-end=0
       wrong: ["33", "60", "100"]
+      answer: goodput_at_end
+      headline: After the slowdown, {answer} batches a second succeed.
+      why: While everything fails, the load is 60 × 3 = 180 a second. That's above 100, so everything keeps failing.
     variants:
       - settings: load=30
         ask: >-
           Agents send 30 batches a second, with up to three attempts each. Above 100 calls a second, every call times
           out. How many a second succeed well after the slowdown ends?
         right: "30"
-        fact: goodput-at-end=30
         wrong: ["0", "10", "90"]
+        why: >-
+          Even with every retry, the load is only 30 × 3 = 90 a second. That's below 100, so calls succeed again, and
+          the retries stop.
       - settings: load=45&attempts=2
         ask: >-
           Agents send 45 batches a second, with up to two attempts each. Above 100 calls a second, every call times out.
           How many a second succeed well after the slowdown ends?
         right: "45"
-        fact: goodput-at-end=45
         wrong: ["0", "22", "30"]
+        why: >-
+          Even with every retry, the load is only 45 × 2 = 90 a second. That's below 100, so calls succeed again, and
+          the retries stop.
     fixes:
       - fix: Limit each agent's retries to 10% of its requests
         outcome: holds

@@ -284,23 +284,33 @@ curveballs:
         Writes go to Virginia, and the copy is 2 seconds behind. A user saves a task, and then reloads once a second, 30
         times. Which reloads miss the task?
       right: Only the first two
-      fact: stale-reads=2; last-stale=1
       wrong: [Every other one, All but the first two, Only the first one]
+      answer: if(first_stale = 0 and stale_reads = 2, 'only the first two', 'only the first one')
+      headline: Of the 30 reloads, {answer} miss the task.
+      why: That's one a second until the write arrives, after 2 seconds.
     variants:
       - settings: lag=9&strategy=leader-window&window=5
         ask: >-
           The copy is 9 seconds behind. For 5 seconds after a save, that user's reads go to Virginia. A user saves, and
           reloads right away and then once a second, 30 times in all. How many reloads miss the task?
         right: "4"
-        fact: stale-reads=4
         wrong: ["5", "9", "25"]
+        answer: stale_reads
+        headline: "{answer} of the 30 reloads miss the task."
+        why: >-
+          Virginia covers the first 5 seconds, and the write reaches the replicas after 9. The 4 seconds in between are
+          stale.
       - settings: lag=45&strategy=sticky-replica
         ask: >-
           The copy is 45 seconds behind, and each user sticks to one replica in Frankfurt. A user saves a task in
           Virginia, and then reloads once a second, 30 times. Which reloads miss the task?
         right: Every one of the 30
-        fact: stale-reads=30
         wrong: [Only the first two, Every other one, None of them]
+        answer: if(stale_reads = 30, 'every one of the 30', 'only the first two')
+        headline: The task is missing in {answer} reloads.
+        why: >-
+          The write arrives after 45 seconds, which is after the last of them. Sticking to one replica doesn't make it
+          any fresher.
     fixes:
       - fix: Use the copy only once it has reached the user's last write
         outcome: holds
@@ -335,23 +345,31 @@ curveballs:
         Each region changes one task about once a second, at random. Changes take 100 ms to cross, and the later
         timestamp wins. What share of writes is in conflict?
       right: About 18%
-      fact: conflict-share=0.1813
       wrong: [About 50%, About 90%, About 100%]
+      answer: round(100 * conflict_share, 0)
+      headline: |-
+        About {answer}% of writes are in conflict.
+        Here's one conflict, in which an edit is silently lost.
+      why: >-
+        A write conflicts with any write in the other region from 100 ms before it to 100 ms after. That window holds
+        0.2 writes on average.
     variants:
       - settings: rate=0.1
         ask: >-
           Each region changes one task about once every 10 seconds, at random, and changes take 100 ms to cross. Two
           writes conflict if neither saw the other. What share of writes is in conflict?
         right: About 2%
-        fact: conflict-share=2%
         wrong: [About 10%, About 18%, About 50%]
+        why: >-
+          The window is still 200 ms, but the other region writes only once in 10 seconds, so it holds 0.02 writes on
+          average.
       - settings: rate=5&delay=500
         ask: >-
           Each region changes one task about five times a second, at random, and changes take 500 ms to cross. Two
           writes conflict if neither saw the other. What share of writes is in conflict?
         right: About 99%
-        fact: conflict-share=99%
         wrong: [About 18%, About 25%, About 50%]
+        why: The window is now a whole second, and holds five writes on average, so it's almost never empty.
     fixes:
       - fix: Keep both concurrent versions, and merge them in the app
         outcome: holds
@@ -382,23 +400,28 @@ curveballs:
         Frankfurt confirms 2,000 writes a second. A round trip takes 90 ms, and Virginia is 0.8 seconds behind. How many
         confirmed writes are missing there?
       right: 1,600
-      fact: lost=1600
       wrong: ["0", "180", "10,000"]
+      answer: lost
+      headline: "{answer} confirmed writes are missing in Virginia."
+      why: That's 2,000 writes a second for the 800 ms of lag. Only the lag counts, because Frankfurt waits for nothing.
     variants:
       - settings: rate=1500&lag=3
         ask: >-
           Frankfurt confirms 1,500 writes a second without waiting for Virginia, which is 3 seconds behind. A round trip
           takes 90 ms. How many confirmed writes are missing there?
         right: "4,500"
-        fact: lost=4500
         wrong: ["135", "500", "1,600"]
+        why: >-
+          That's 1,500 writes a second for the 3 seconds of lag. Only the lag counts, because Frankfurt waits for
+          nothing.
       - settings: rate=3000&lag=0.2
         ask: >-
           Frankfurt confirms 3,000 writes a second without waiting for Virginia, which is 200 ms behind. The failover
           takes 30 seconds. How many confirmed writes are missing there?
         right: "600"
-        fact: lost=600
         wrong: ["1,600", "90,000", "90,600"]
+        why: >-
+          That's 3,000 writes a second for the 200 ms of lag. Only the lag counts, because Frankfurt waits for nothing.
     fixes:
       - fix: Confirm critical writes only after Virginia has them
         outcome: holds
@@ -435,23 +458,25 @@ curveballs:
         One board is read 2,000 times a second, and takes 100 ms to load. Each miss queries the shard. How many queries
         does that board cause?
       right: "200"
-      fact: recomputes=200
       wrong: ["1", "20", "2,000"]
+      answer: store_load
+      headline: "{answer} queries reach the shard, which can run {store} at once."
+      why: 2,000 reads a second miss for 100 ms, until the first load returns.
     variants:
       - settings: rate=600&recompute=2000
         ask: >-
           One board is read 600 times a second, and takes 2 seconds to load. Each miss queries the shard. How many
           queries does that board cause?
         right: "1,200"
-        fact: recomputes=1200
         wrong: ["1", "300", "600"]
+        why: 600 reads a second miss for 2 seconds, until the first load returns.
       - settings: rate=100&recompute=300&keys=5
         ask: >-
           Five boards on one shard are each read 100 times a second, and each takes 300 ms to load. Every miss queries
           the shard. How many queries do they cause together?
         right: "150"
-        fact: store-load=150
         wrong: ["5", "30", "500"]
+        why: For each one, 100 reads a second miss for 300 ms, which makes 30. There are 5 of them.
     fixes:
       - fix: Coalesce concurrent misses for a board into one query
         outcome: holds

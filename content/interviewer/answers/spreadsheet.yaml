@@ -314,23 +314,29 @@ curveballs:
         The rows are a to f. Ana inserts a row after a, while Ben deletes row 5, which is e. Each then applies the
         other's edit as sent. Which row does Ana lose?
       right: Row d
-      fact: text=aXbcef
       wrong: [Row e, Row f, Her new row]
+      answer: if(text = 'aXbcef', 'row d', if(text = 'abdXef', 'row c', if(text = 'abcdef', 'her new row', 'row e')))
+      headline: |-
+        Ana loses {answer}: her sheet is {text}, and Ben's is {text_b}.
+        Ana is A, Ben is B, and X is the new row.
+      why: After her insert, row 5 is d.
     variants:
       - settings: insert-at=4&delete-at=2
         ask: >-
           The rows are a to f. Ana inserts a row after d, while Ben deletes row 3, which is c. Each then applies the
           other's edit as sent. Which row does Ana lose?
         right: Row c
-        fact: text=abdXef
         wrong: [Row b, Row d, Her new row]
+        why: >-
+          Her insert is below row 3, so Ben's delete still means c. It's her insert that goes wrong: on Ben's sheet, it
+          lands after e.
       - settings: insert-at=3&delete-at=3
         ask: >-
           The rows are a to f. Ana inserts a row after c, while Ben deletes row 4, which is d. Each then applies the
           other's edit as sent. Which row does Ana lose?
         right: Her new row
-        fact: text=abcdef
         wrong: [Row c, Row d, Row e]
+        why: After her insert, row 4 is the new row, so Ben's delete removes that instead of d.
     fixes:
       - fix: Shift each position past the edits that its sender hadn't seen
         outcome: holds
@@ -368,23 +374,33 @@ curveballs:
         That laptop edits a cell. A colleague with an accurate clock corrects it 20 seconds later. What does the cell
         show ten minutes later?
       right: The laptop's value
-      fact: survivor=A
       wrong: [The colleague's value, A conflict, The value from before both]
+      answer: if(survivor = 'A', 'laptop', 'colleague')
+      headline: |-
+        The cell shows the {answer}'s value.
+        A is the fast laptop, and B is the colleague.
+      why: Waiting doesn't help, because the two timestamps never change.
     variants:
       - settings: skew=120&delay=150
         ask: >-
           The laptop is two minutes fast instead, and edits a cell. A colleague with an accurate clock corrects it 150
           seconds later. What does the cell show ten minutes later?
         right: The colleague's value
-        fact: survivor=B
         wrong: [The laptop's value, A conflict, The value from before both]
+        why: >-
+          The correction comes 150 seconds later, and the laptop was only 120 ahead. A quicker correction would have
+          lost.
       - settings: skew=90&delay=30
         ask: >-
           The laptop is 90 seconds fast instead, and edits a cell. A colleague with an accurate clock corrects it 30
           seconds later, and loses. How much longer until a new correction would stick?
         right: 60 seconds
-        fact: loss-window=90; survivor=A
         wrong: [90 seconds, 120 seconds, 270 seconds]
+        answer: loss_window - delay
+        headline: |-
+          Corrections lose for {answer} seconds more.
+          A is the fast laptop, and B is the colleague.
+        why: The laptop's timestamp is 90 seconds ahead, and 30 of them have passed.
     fixes:
       - fix: Stamp the edits with a hybrid logical clock
         outcome: holds
@@ -422,23 +438,36 @@ curveballs:
         Each result is for a different state of the sheet, and overwrites the cell when it arrives. How many of the 6
         orders leave a wrong total?
       right: "4"
-      fact: wrong=4
       wrong: ["2", "3", "5"]
+      answer: wrong
+      headline: |-
+        The cell is left with a wrong total in {answer} of the {orders} orders.
+        Here's one of them.
+      why: >-
+        The newest result stays only if it arrives last, and each of the three results is last in 2 of the 6 orders.
+        That leaves 4.
     variants:
       - settings: events=4
         ask: >-
           Four results come back instead, each with a different total. Each overwrites the cell when it arrives. How
           many of the 24 orders leave a wrong total?
         right: "18"
-        fact: wrong=18
         wrong: ["4", "6", "12"]
+        why: >-
+          The newest result stays only if it arrives last, and each of the four results is last in 6 of the 24 orders.
+          That leaves 18.
       - settings: events=5
         ask: >-
           Five results come back instead, each with a different total. Each overwrites the cell when it arrives. What
           share of the arrival orders leaves the right total?
         right: 1 in 5
-        fact: right-share=1/5
         wrong: [1 in 120, 1 in 3, 4 in 5]
+        answer: 1 in {orders / right}
+        headline: |-
+          The right total is left in {answer} orders: {right} of the {orders}.
+          Here's one of the other {wrong}.
+        why: >-
+          The newest result stays only if it arrives last, and each of the five results is last in 24 of the 120 orders.
     fixes:
       - fix: Keep the result whose inputs have the highest revision
         outcome: holds
@@ -469,8 +498,9 @@ curveballs:
         Its lease on the sheet ends at second 10. The new server saves a revision at 12, and the old one writes the same
         revision at 17. Storage takes plain writes. What does it keep?
       right: The old server's edit
-      fact: stored=A
       wrong: [The new server's edit, "Both edits, in order", Neither of the edits]
+      answer: if(stored = 'A', 'old server', 'new server')
+      headline: "Storage keeps the {answer}'s edit: A wakes up, and overwrites B's."
     variants:
       - settings: pause=9
         ask: >-
@@ -478,15 +508,22 @@ curveballs:
           writes the next revision at 11, and the new one writes the same revision at 12. Storage takes plain writes.
           What does it keep?
         right: The new server's edit
-        fact: stored=B; lost=A
         wrong: [The old server's edit, "Both edits, in order", Neither of the edits]
+        headline: "Storage keeps the {answer}'s edit: B overwrites an edit that it never saw."
+        why: >-
+          The old write lands at second 11, after the lease has ended, and the successor's replaces it at 12. The
+          successor never saw it, so it's lost.
       - settings: ttl=20
         ask: >-
           The lease lasts until second 20, and the 15-second freeze starts at second 2. The old server saves its edit on
           waking. When the lease ends, a new server loads the sheet, and saves an edit. Which edit is lost?
         right: Neither of the edits
-        fact: lost=none
         wrong: [The old server's edit, The new server's edit, Both of the edits]
+        answer: if(lost = 'none', 'neither of the edits', 'new server')
+        headline: A saves at second {a_writes}, within its lease, so {answer} is lost.
+        why: >-
+          It wakes up and writes while its lease is still valid, so its successor reads that write. That's luck: a
+          longer pause would lose data.
     fixes:
       - fix: Have the log refuse appends with an older lease number
         outcome: holds

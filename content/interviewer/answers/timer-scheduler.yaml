@@ -315,16 +315,20 @@ curveballs:
         A standby polls the same shard for unfinished timers, and the dead poller's lease ends after 10 seconds. How
         many callbacks go out?
       right: "0"
-      fact: deliveries=0
       wrong: ["1", "2", One every 10 seconds]
+      answer: deliveries
+      headline: "{answer} callbacks go out: the timer is marked as fired, but was never queued."
     variants:
       - settings: crash=after
         ask: >-
           The poller instead marks the timer, queues it, and then crashes. A standby takes over 10 seconds later, and
           polls for unfinished timers. Nothing else fails. How many callbacks go out?
         right: "1"
-        fact: deliveries=1
         wrong: ["0", "2", One every 10 seconds]
+        headline: "{answer} callback goes out."
+        why: >-
+          The timer was queued before the crash, and the standby skips it, because it's marked. A moment earlier, the
+          crash would have lost it.
     fixes:
       - fix: Queue the firing first, and mark the timer afterward
         outcome: holds
@@ -408,23 +412,35 @@ curveballs:
         Each request overwrites the timer's due time. In how many of the 6 arrival orders does the reminder end up at
         the right time?
       right: "2"
-      fact: right=2
       wrong: ["3", "4", "6"]
+      answer: right
+      headline: |-
+        The reminder ends up at the right time in {answer} of the {orders} orders.
+        Here's one of the other {wrong}.
+      why: >-
+        The newest request stays only if it arrives last, and each of the three requests is last in 2 of the 6 orders.
     variants:
       - settings: events=4
         ask: >-
           The meeting is moved three times instead, always to a new time. Each of the four requests overwrites the due
           time. In how many of the 24 arrival orders does the reminder end up at a wrong time?
         right: "18"
-        fact: wrong=18
         wrong: ["6", "16", "23"]
+        answer: wrong
+        headline: |-
+          The reminder ends up at a wrong time in {answer} of the {orders} orders.
+          Here's one of them.
+        why: >-
+          The newest request stays only if it arrives last, and each of the four requests is last in 6 of the 24 orders.
+          That leaves 18.
       - settings: store=wall-clock&device=2&skew=5
         ask: >-
           The three requests are sent a second apart, and the latest timestamp wins. The second comes from a server
           whose clock is 5 seconds fast. In how many of the 6 arrival orders does the reminder end up at the right time?
         right: "0"
-        fact: right=0
         wrong: ["2", "3", "6"]
+        headline: The reminder ends up at the right time in {answer} of the {orders} orders.
+        why: The fast clock stamps the second request 4 seconds after the third, so the second wins whenever it arrives.
     fixes:
       - fix: Have the caller number its own changes, and keep the highest
         outcome: holds
@@ -456,23 +472,31 @@ curveballs:
         The shard confirms 72 timers a second, as soon as they're on the leader's disk. The replica takes over 10
         seconds later. How many confirmed timers are lost?
       right: "144"
-      fact: lost=144
       wrong: ["0", "720", "864"]
+      answer: lost
+      headline: "{answer} confirmed timers are missing on the new leader."
+      why: >-
+        That's 72 timers a second for the 2 seconds of lag. The time that the failover takes adds nothing, because no
+        one confirms a write then.
     variants:
       - settings: rate=200&lag=0.5
         ask: >-
           The replica is half a second behind instead, and takes over after 8 seconds. The shard confirms 200 timers a
           second, as soon as they're on the leader's disk. How many confirmed timers are lost?
         right: "100"
-        fact: lost=100
         wrong: ["400", "1,600", "1,700"]
+        why: >-
+          That's 200 timers a second for the 500 ms of lag. The time that the failover takes adds nothing, because no
+          one confirms a write then.
       - settings: rate=90&lag=4&mode=semi-sync&promoted=other
         ask: >-
           The shard has two replicas instead. It confirms 90 timers a second, each once the first replica has it.
           Failover promotes the second, which is 4 seconds behind. How many confirmed timers does the new leader lack?
         right: "360"
-        fact: lost=360
         wrong: ["0", "90", "180"]
+        why: >-
+          That's 90 timers a second for the 4 seconds of lag. The replica that confirmed them has them all, but we
+          promoted the other one.
     fixes:
       - fix: Confirm a timer once two of three Raft nodes have it
         outcome: holds

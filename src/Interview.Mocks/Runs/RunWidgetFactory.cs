@@ -2,8 +2,10 @@ using Interview.Playback.Narrators;
 using Interview.Playback.Stage;
 using Interview.Playback.Widgets;
 using Interview.Questions;
+using Interview.Questions.Checking;
 using Interview.Questions.Mocks;
 using Interview.Questions.Scripts;
+using Interview.Simulation.Scenarios;
 
 namespace Interview.Mocks.Runs;
 
@@ -22,9 +24,34 @@ public sealed class RunWidgetFactory(QuestionBank bank, SituationRunCache runs)
         }
 
         var script = bank.Scripts.GetScript(mock).Drills.ElementAtOrDefault(index) ?? new MockDrill();
-        var isFix = address != mock.Stages[^1].Prompts.ElementAtOrDefault(index)?.Run
-            && !script.Predictions.Any(prediction => prediction.Run == address);
-        return Create(address, script, isFix);
+        return Create(address, script, isFix: address != mock.Stages[^1].Prompts.ElementAtOrDefault(index)?.Run);
+    }
+
+    /// <summary>Creates a prediction's run, headed by its answer, or returns null if it can't be run.</summary>
+    public WidgetModel? Create(DrillPrediction prediction, MockDrill drill)
+    {
+        if (RunUrlParser.Parse(prediction.Run) is not (var scenario, var settings))
+        {
+            return null;
+        }
+
+        var run = runs.GetRun(scenario, settings);
+        var widget = CreateDefinition(scenario);
+        var frame = WidgetFrame.CreateReadOnly(widget, settings, run, new RunWording(drill.Slots, HidesFix: true));
+        try
+        {
+            if (new PredictionProof(prediction, run).FormatHeadline() is { } headline)
+            {
+                frame = frame.WithHeadline(headline);
+            }
+        }
+        catch (FormatException)
+        {
+            // A mock keeps the script that it started with, which may name a result that the scenario has since lost.
+            return null;
+        }
+
+        return new WidgetModel(widget, settings, frame, presets: []);
     }
 
     /// <summary>Creates the first frame of a drill's run, or returns null unless that shows the setup.</summary>
@@ -35,7 +62,7 @@ public sealed class RunWidgetFactory(QuestionBank bank, SituationRunCache runs)
             return null;
         }
 
-        var widget = new WidgetDefinition(scenario, bank.Stories.FirstOrDefault(story => story.Slug == scenario.Id));
+        var widget = CreateDefinition(scenario);
         var wording = new RunWording(drill.Slots, HidesFix: true);
         var frame = WidgetFrame.CreateOpening(widget, settings, runs.GetRun(scenario, settings), wording);
         return frame is null ? null : new WidgetModel(frame, pageUrl: "");
@@ -48,7 +75,7 @@ public sealed class RunWidgetFactory(QuestionBank bank, SituationRunCache runs)
             return null;
         }
 
-        var widget = new WidgetDefinition(scenario, bank.Stories.FirstOrDefault(story => story.Slug == scenario.Id));
+        var widget = CreateDefinition(scenario);
         var wording = new RunWording(drill.Slots, HidesFix: !isFix);
         var frame = WidgetFrame.CreateReadOnly(widget, settings, runs.GetRun(scenario, settings), wording);
 
@@ -61,4 +88,7 @@ public sealed class RunWidgetFactory(QuestionBank bank, SituationRunCache runs)
 
         return new WidgetModel(widget, settings, frame, presets: []);
     }
+
+    private WidgetDefinition CreateDefinition(IScenario scenario) =>
+        new(scenario, bank.Stories.FirstOrDefault(story => story.Slug == scenario.Id));
 }

@@ -19,7 +19,7 @@ public sealed class DrillStep(StepState state)
     public string Title => Prompt.Question.Trim('"');
 
     /// <summary>The prediction. Each time a candidate meets the drill, it moves on to the next variant.</summary>
-    public Prediction Prediction => Script.Predictions[Variant];
+    public DrillPrediction Prediction => Script.Predictions[Variant];
 
     public int Variant => Script.Predictions.IsEmpty ? 0 : state.Step.TimesSeen % Script.Predictions.Length;
 

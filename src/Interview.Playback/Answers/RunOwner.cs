@@ -30,11 +30,15 @@ public sealed record RunOwner(string Label, bool IsOpenAnswer)
 
         if (IsFix(question, tab))
         {
-            return isChosen ? YourFix : new(tab.IsCorrect ? CorrectFix.Label : "This fix", IsOpenAnswer: true);
+            return OfFix(isChosen, tab.IsCorrect);
         }
 
         return isChosen ? YourAnswer : new(tab.IsCorrect ? "The correct answer" : "This answer", IsOpenAnswer: true);
     }
+
+    /// <summary>Gets the owner of a fix's own run.</summary>
+    public static RunOwner OfFix(bool isChosen, bool isCorrect) =>
+        isChosen ? YourFix : new(isCorrect ? CorrectFix.Label : "This fix", IsOpenAnswer: true);
 
     /// <summary>Gets the owner of the correct answer's run, for an answer that has none.</summary>
     public static RunOwner OfBorrowedRun(Question question, AnswerTab correct) =>

@@ -210,7 +210,7 @@ public sealed record WidgetFrame
     }
 
     /// <summary>Replaces the sentence with a text's first line, and the formula with the rest, if any.</summary>
-    internal WidgetFrame WithHeadline(string text)
+    public WidgetFrame WithHeadline(string text)
     {
         var lines = text.Split('\n', 2);
         if (lines.Length == 1)

@@ -20,15 +20,17 @@ public sealed record ScenarioSetup(string Link) : RunSetup
         ? ScenarioLink.GetUrl(Link)
         : $"{ScenarioLink.GetUrl(Link)}&{SelectionKey}={Uri.EscapeDataString(Selection)}";
 
-    public override ImmutableArray<RunResult> Run()
+    public override ImmutableArray<RunResult> Run() => [CreateResult(RunScenario())];
+
+    /// <summary>Names the values of this setup's run, for formulas.</summary>
+    internal RunResult CreateResult(ScenarioRun run)
     {
-        var run = RunScenario();
         var values = run.Facts.Select(fact => (fact.Definition.Name, Value: ToValue(fact.Value)))
             .Concat(run.Verdicts.Select(verdict => (verdict.Invariant.Name, Value: (object)verdict.Holds)))
             .Append((Name: RunResult.Holds, Value: run.Verdicts.All(verdict => verdict.Holds)));
         var (scenario, settings) = ScenarioLink.Read(Link);
         var inputs = scenario.Parameters.Select(parameter => (parameter.Name, Parse(settings.Text(parameter.Name))));
-        return [new RunResult(this, [.. values, .. CompareSelected(run)]) { Inputs = [.. inputs] }];
+        return new RunResult(this, [.. values, .. CompareSelected(run)]) { Inputs = [.. inputs] };
     }
 
     public override string GetFingerprint() => $"{RunScenario().Digest}{Selection}";

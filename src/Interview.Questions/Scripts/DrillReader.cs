@@ -42,7 +42,7 @@ internal sealed class DrillReader(MockPrompt prompt, Fields entry, FaultList fau
         };
     }
 
-    private ImmutableArray<Prediction> ReadPredictions()
+    private ImmutableArray<DrillPrediction> ReadPredictions()
     {
         if (prompt.Run is null && (entry.Has("prediction") || entry.Has("variants")))
         {
@@ -50,10 +50,11 @@ internal sealed class DrillReader(MockPrompt prompt, Fields entry, FaultList fau
             return [];
         }
 
-        string[] keys = ["ask", "right", "fact", "wrong"];
-        var variants = entry.Maps("variants").Select(variant => new Fields(variant, faults, [.. keys, "settings"]));
-        ImmutableArray<Prediction> predictions =
-            [.. variants.Prepend(ReadMap("prediction", keys)).OfType<Fields>().Select(ReadPrediction)];
+        string[] keys = ["ask", "right", "wrong", "answer", "headline", "why", "fact"];
+        var first = ReadMap("prediction", keys) is { } map ? ReadPrediction(map, first: null) : null;
+        var variants = entry.Maps("variants")
+            .Select(variant => ReadPrediction(new Fields(variant, faults, [.. keys, "settings"]), first));
+        ImmutableArray<DrillPrediction> predictions = [.. variants.Prepend(first).OfType<DrillPrediction>()];
         var rightAnswers = predictions.Select(prediction => prediction.Options[0]);
         if (rightAnswers.Distinct(StringComparer.Ordinal).Count() < predictions.Length)
         {
@@ -63,13 +64,29 @@ internal sealed class DrillReader(MockPrompt prompt, Fields entry, FaultList fau
         return predictions;
     }
 
-    private Prediction ReadPrediction(Fields prediction)
+    /// <param name="first">For a variant, the prediction that supplies its default formula and headline.</param>
+    private DrillPrediction ReadPrediction(Fields prediction, DrillPrediction? first)
     {
         ImmutableArray<string> options = [prediction.Text("right"), .. CommonIntents.ReadValues(prediction, "wrong")];
         CheckOptions("prediction", options, wrongCount: options.Length - 1);
         var run = ReadRun(prediction) ?? prompt.Run!;
-        _claims.Add(new RunClaim(prediction.LineOf("fact"), run, prediction.Text("fact")));
-        return new Prediction(prediction.Text("ask"), options, run);
+        var answer = prediction.OptionalText("answer") ?? first?.Answer;
+        if (prediction.OptionalText("fact") is { } facts)
+        {
+            _claims.Add(new RunClaim(prediction.LineOf("fact"), run, facts));
+        }
+        else if (answer is null)
+        {
+            faults.Add(prediction.LineOf("right"), "Nothing ties this answer to its run.", "Add the key answer.");
+        }
+
+        return new DrillPrediction(prediction.Text("ask"), options, run)
+        {
+            Line = prediction.LineOf("right"),
+            Answer = answer,
+            Headline = prediction.OptionalText("headline") ?? first?.Headline,
+            Why = prediction.OptionalText("why"),
+        };
     }
 
     private ImmutableArray<FixOption> ReadOptions(IEnumerable<Fields> fixes)

@@ -33,7 +33,7 @@ public sealed record MockDrill
     public string? ModelPrice { get; init; }
 
     /// <summary>The prediction, followed by its variants for later rounds. Empty if the script has none.</summary>
-    public ImmutableArray<Prediction> Predictions { get; init; } = [];
+    public ImmutableArray<DrillPrediction> Predictions { get; init; } = [];
 
     public ImmutableArray<RunClaim> Claims { get; init; } = [];
 
@@ -42,13 +42,15 @@ public sealed record MockDrill
 
     /// <summary>The line of <c>slots</c> in the script, or null if the key is absent.</summary>
     public int? SlotsLine { get; init; }
-}
 
-/// <summary>A question about what a drill's run will show.</summary>
-/// <param name="Ask">The question.</param>
-/// <param name="Options">The possible answers, the right one first.</param>
-/// <param name="Run">The scenario and settings that prove the answer.</param>
-public sealed record Prediction(string Ask, ImmutableArray<string> Options, string Run);
+    /// <summary>Explains the answer to one of <see cref="Predictions"/>.</summary>
+    public string GetReason(int variant)
+    {
+        // A variant can end differently, and then the drill's cause wouldn't fit.
+        var cause = variant == 0 ? ModelCause : null;
+        return $"{cause} {Predictions[variant].Why}".Trim();
+    }
+}
 
 /// <summary>A fix that a candidate can choose.</summary>
 /// <param name="Text">The fix.</param>

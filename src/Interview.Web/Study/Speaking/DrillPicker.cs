@@ -70,23 +70,28 @@ internal sealed record ShortInterviewDrill(MockInterview Mock, int Index, MockDr
 
     public bool HasPrediction => Variant < Script.Predictions.Length;
 
-    public Prediction Prediction => Script.Predictions[Variant];
+    public DrillPrediction Prediction => Script.Predictions[Variant];
 
     public FixOption WorkingFix => Script.Options.First(fix => fix.Holds);
 
     public SeenDrill Key => new(Mock.Slug, Prompt.Question, Prompt.Run, Variant);
 
-    public string DescribePrediction(string label)
+    public string DescribePrediction(ShortInterviewAnswer answer)
     {
-        if (label == ShortInterviewState.UnsureLabel)
+        if (answer.Text == ShortInterviewState.UnsureLabel)
         {
             return "Let's find out.";
         }
 
-        var correct = Prediction.Options[0];
-        return label == correct
-            ? $"You predicted “{label}”, and the run agrees."
-            : $"You predicted “{label}”, but the answer is “{correct}”.";
+        if (!answer.IsMissed)
+        {
+            return $"You predicted “{answer.Text}”, and that's right.";
+        }
+
+        // The question may have been rewritten since.
+        return answer.Subject == Prediction.Ask
+            ? $"You predicted “{answer.Text}”, but the answer is “{Prediction.Options[0]}”."
+            : $"You predicted “{answer.Text}”, but that's not right.";
     }
 
     public FixChoice GetFix(string text) =>

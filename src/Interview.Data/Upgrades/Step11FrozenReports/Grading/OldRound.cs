@@ -76,10 +76,10 @@ internal sealed class OldRound(Round current)
         GetLines(OldCueKind.Repeated).FirstOrDefault(line => line.Cue!.Number == drill)?.Cue!.Option ?? 0;
 
     /// <summary>The first unseen variant of a drill's prediction, or the original if none was left.</summary>
-    public Prediction? FindPrediction(int drill) =>
+    public DrillPrediction? FindPrediction(int drill) =>
         FindVariant(drill) ?? Script.Drills[drill].Predictions.FirstOrDefault();
 
-    public Prediction? FindVariant(int drill)
+    public DrillPrediction? FindVariant(int drill)
     {
         var timesSeen = GetTimesSeen(drill);
         return timesSeen > 0 ? Script.Drills[drill].Predictions.ElementAtOrDefault(timesSeen) : null;
