@@ -16,7 +16,7 @@ public sealed class ClusterResultTests
     [InlineData("gossip", "nodes=2&loss=50&deadline=2", "Breaks", "25% of runs need more than 2 rounds")] // 0.5²
     [InlineData("last-item", "", "Breaks", "You sell more tickets than you have")]
     [InlineData("lock-order", "detector=on", "Holds", "aborting T2")]
-    [InlineData("lost-update", "clients=3", "Breaks", "ends at 2, not 3")]
+    [InlineData("lost-update", "clients=3", "Breaks", "ends at 1, not 3")]
     [InlineData("lost-update", "style=postgresql-repeatable-read", "Holds", "12 need a retry")]
     [InlineData("partition", "policy=majority", "Holds", "3 of 5 votes ≥ majority of 3")]
     [InlineData("partition", "policy=majority&a=2", "Unavailable", "2 of 5 votes < majority of 3")]
@@ -32,7 +32,7 @@ public sealed class ClusterResultTests
     [InlineData("stale-leader", "read=lease-slow-clock&clock-rate=0.1", "Lucky", "200 ms on S1's clock ≥ 150")]
     [InlineData("stale-leader", "read=lease-slow-clock&clock-rate=0.1", "Lucky", "earlier read could be stale")]
     [InlineData("version-check", "arrival=lockstep&writers=10", "Holds", "55 attempts")]
-    [InlineData("write-skew", "level=serializable", "Holds", "18 need a retry")]
+    [InlineData("write-skew", "level=serializable", "Holds", "4 need a retry")]
     public void The_result_has_the_expected_outcome_and_numbers(string id, string query, string outcome, string text)
     {
         var scenario = ScenarioCatalog.Find(id)!;

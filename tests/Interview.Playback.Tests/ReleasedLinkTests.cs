@@ -7,7 +7,8 @@ namespace Interview.Playback.Tests;
 
 /// <summary>
 /// <c>released-links.tsv</c> has each scenario link in the content of release 1.2.0, with the verdicts and facts that
-/// its library computed. A later release may add verdicts and facts after those.
+/// its library computed. A later release may add verdicts and facts after those. The race scenarios' facts have been
+/// corrected since, so their rows have only verdicts.
 /// </summary>
 public sealed class ReleasedLinkTests
 {

@@ -25,7 +25,7 @@ public sealed class ReplicationAndRaceOutcomeTests
     [InlineData("shuffle-sharding", "assignment=shuffled&servers=", "4 6 7 100", "Breaks Breaks Holds Holds")]
     [InlineData("stale-leader", "read-at=", "0 2000 30000", "Lucky Breaks Lucky")]
     [InlineData("stale-leader", "read=lease-slow-clock&clock-rate=", "0 0.4 0.5 1", "Breaks Lucky Holds Holds")]
-    [InlineData("version-check", "arrival=lockstep&retries=2&writers=", "2 3 4 50", "Holds Holds Breaks Breaks")]
+    [InlineData("version-check", "arrival=lockstep&retries=2&writers=", "2 3 4", "Holds Holds Unavailable")]
     public void A_setting_moves_the_outcome_in_the_expected_direction(
         string id, string prefix, string values, string outcomes) =>
         Assert.Equal(outcomes, string.Join(' ', values.Split(' ').Select(value => GetOutcome(id, prefix + value))));

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Interview.Simulation.Kernel;
 using Interview.Simulation.Kernel.Runs;
+using Interview.Simulation.Scenarios;
 
 namespace Interview.Questions.Tests;
 
@@ -88,7 +89,7 @@ public static class DrillSamples
 
     /// <summary>The text of a run.</summary>
     public static string Run(string scenario, string settings, params ushort[] choices) =>
-        RunLink.Write(new RunId(scenario, 1, settings, 1, [.. choices]));
+        RunLink.Write(new RunId(scenario, ScenarioCatalog.Find(scenario)!.Version, settings, 1, [.. choices]));
 
     /// <summary>The text of a run of two clients that read and write.</summary>
     public static string LostUpdate(params ushort[] choices) =>

@@ -13,7 +13,8 @@ public class ShippedContentTests
 
     [Theory]
     [InlineData("transactions/in-doubt-one-crash", "C receives the vote from P1")]
-    [InlineData("concurrency/break-lost-update", "read x -> v")]
+    [InlineData("concurrency/break-lost-update", "read counter -> v")]
+    [InlineData("concurrency/drill-three-parcels", "read qty -> seen")]
     public void A_drill_uses_the_terms_of_its_scenario_but_keeps_code(string id, string expected) =>
         Assert.Contains(expected, Bank.Find(id)!.RightAnswer.Plain, StringComparison.Ordinal);
 

@@ -116,7 +116,7 @@ public sealed class StoryTests : IDisposable
             choices: ["No", "Yes"]
             answer: Yes
             stage: A | B / Database
-            terms: { x: balance, interleavings lose: orders lose }
+            terms: { read counter -> v: reads the balance, interleavings lose: orders lose }
             ---
             A balance is in one row.
 
@@ -137,7 +137,8 @@ public sealed class StoryTests : IDisposable
 
         var terms = Load(Good).Stories.Single(story => story.Slug == "lost-update").Terms;
 
-        Assert.Equal(("balance", "copy"), (terms["x"], terms["v"]));
+        Assert.Equal("reads the balance", terms["read counter -> v"]);
+        Assert.Equal("writes its copy plus 1", terms["write counter = v + 1"]);
         Assert.Equal("4 of 6 orders lose one.", new PhraseReplacer(terms).Replace("4 of 6 interleavings lose one."));
     }
 

@@ -317,24 +317,30 @@ curveballs:
       ask: >-
         The decision was saved earlier. The call ran inside a database transaction that never committed. After the run
         resumes, how many refunds are there?
-      right: Two
-      fact: after-crash=duplicate
-      wrong: [One, None, It depends on the isolation level]
+      right: "2"
+      wrong: ["1", "0", It depends on the isolation level]
+      answer: effects_in_sequence
+      headline: After the run resumes, the order has {answer} refunds.
+      why: The rollback erases the step's ID, but can't undo the provider's refund.
     variants:
       - settings: crash=after-step-1
         ask: >-
           The worker dies just before the refund call instead. It had inserted the step's unique ID, in a transaction
           that never committed. A second worker resumes the run. Who refunds the order?
         right: Only the second worker
-        fact: effects-in-sequence=1
         wrong: [Only the first worker, Both of the workers, Neither of the workers]
+        answer: applied_by
+        headline: Only the {answer} worker refunds the order.
+        why: The first worker never called, and its ID is rolled back, so the second one does the whole step.
       - settings: consumer=check-effect-mark&crash=after-step-3
         ask: >-
           The worker dies just after it saves the result instead, without acknowledging the task. A second worker gets
           the task, and looks for a saved result first. Who refunds the order?
         right: Only the first worker
-        fact: effects-in-sequence=1
         wrong: [Only the second worker, Both of the workers, Neither of the workers]
+        answer: applied_by
+        headline: Only the {answer} worker refunds the order.
+        why: The second worker finds the saved result, and skips the call.
     fixes:
       - fix: Send the run ID and step number as each call's idempotency key
         outcome: holds
@@ -489,26 +495,30 @@ curveballs:
       price: We reserve the worst case, so a run can stop with a little money left.
     prediction:
       ask: >-
-        Suppose each subagent reads the budget, then subtracts if it saw enough. How many of the 6 interleavings
-        overspend?
-      right: "4"
-      fact: oversold=4
-      wrong: ["1", "2", "3"]
+        Suppose each subagent reads the budget, then subtracts one call and makes it if it saw enough. At worst, how
+        many calls are made?
+      right: "2"
+      wrong: ["0", "1", "3"]
+      answer: most_sold
+      headline: At worst, {answer} calls are made, with money for one.
+      why: Each check is already stale when its subtraction runs.
     variants:
       - settings: buyers=3
         ask: >-
           There are three subagents instead, and money for one call. Each reads the budget, then subtracts atomically
           and calls if it saw enough. At worst, how many calls are made?
         right: "3"
-        fact: sold-3=36
         wrong: ["0", "1", "2"]
-      - settings: stock=2
+        why: All three can read the budget before the first one subtracts.
+      - settings: stock=2&buyers=3
         ask: >-
-          There's money for two calls instead. Each of the two subagents reads the budget, then subtracts one call
-          atomically if it saw enough. How many of the 6 interleavings overspend?
-        right: "0"
-        fact: oversold=0
-        wrong: ["2", "4", "6"]
+          There are three subagents instead, and money for two calls. Each reads the budget, then subtracts one call
+          atomically if it saw enough. How low can the budget go, in calls?
+        right: "-1"
+        wrong: ["0", "-2", "-3"]
+        answer: lowest_stock
+        headline: The budget can end at {answer}.
+        why: All three checks can pass, and then three subtractions take the budget from 2 to -1.
     fixes:
       - fix: Reserve the money with a conditional update
         outcome: holds

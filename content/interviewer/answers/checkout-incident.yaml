@@ -334,23 +334,29 @@ curveballs:
         A server inserts a unique checkout ID, charges the card, and dies before it commits. What does the retry's
         insert do?
       right: It goes through
-      fact: after-crash=duplicate
       wrong: [It hits the unique key, It blocks forever, It returns the first result]
+      answer: if(applied_by = 'first', 'hits the unique key', 'goes through')
+      headline: The retry's insert {answer}, and the card is charged {effects_in_sequence} times.
+      why: The crash rolled back the first insert, so the key is free again.
     variants:
       - settings: crash=after-step-1
         ask: >-
           Take another customer. A server inserts her unique checkout ID, and dies before it charges the card or
           commits. The app retries. Which attempt charges her?
-        right: Only the retry
-        fact: effects-in-sequence=1
-        wrong: [Only the first, Both attempts, Neither attempt]
+        right: Only the second attempt
+        wrong: [Only the first attempt, Both attempts, Neither attempt]
+        answer: applied_by
+        headline: Only the {answer} attempt charges her.
+        why: The first attempt never reached the provider, and its ID is rolled back.
       - settings: deliveries=concurrent&crash=none
         ask: >-
           Take another customer, whose server is only slow. It inserts her unique checkout ID, charges the card, and
           commits. The retry's insert arrives during the charge. What does it do?
         right: It waits, then hits the unique key
-        fact: twice=0; once=20
         wrong: [It goes through right away, "It waits, then goes through", It deadlocks with the first one]
+        answer: if(most_effects = 1, 'hits the unique key', 'goes through')
+        headline: The retry's insert waits, then {answer}.
+        why: An insert waits for an uncommitted row with the same key. Once that commits, the retry is a duplicate.
     fixes:
       - fix: Pass the checkout's ID to the provider as an idempotency key
         outcome: holds

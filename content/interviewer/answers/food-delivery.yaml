@@ -415,16 +415,19 @@ curveballs:
         Suppose the worker had inserted the message's unique ID in a transaction that was still open. What does the next
         worker do with the message?
       right: Charges the card
-      fact: after-crash=duplicate
       wrong: [Skips it as a duplicate, Reverses the charge, Waits on the ID forever]
+      answer: if(applied_by = 'first', 'skips it', 'charges the card')
+      headline: The next worker gets the message, and {answer} again.
+      why: The crash rolled back the ID, but not the charge.
     variants:
       - settings: crash=after-step-3
         ask: >-
           The worker inserts the message's unique ID, charges the card, and commits. It dies after that instead, before
           acknowledging the message. What does the next worker do with it?
         right: Skips it as a duplicate
-        fact: after-crash=once
         wrong: [Charges the card, Reverses the charge, Waits on the ID forever]
+        headline: The next worker gets the message, and {answer} as a duplicate.
+        why: The ID was committed, so the next worker's insert hits the unique key.
     fixes:
       - fix: Have the provider deduplicate by order ID and step
         outcome: holds

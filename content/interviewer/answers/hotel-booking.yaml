@@ -318,26 +318,30 @@ curveballs:
       price: The loser gets a 409 after filling in the form, so we should offer another room type.
     prediction:
       ask: >-
-        Suppose each request reads the count again, then takes a room if it saw one. How many of the 6 interleavings
-        sell the room exactly once?
+        Suppose each request reads the count again, then takes a room if it saw one. At worst, how many guests get the
+        last room?
       right: "2"
-      fact: sold-1=2
-      wrong: ["3", "4", "5"]
+      wrong: ["0", "1", "None: they deadlock"]
+      answer: most_sold
+      headline: At worst, {answer} guests get the last room.
+      why: Reading again makes the gap shorter, but both reads can still come before the first write.
     variants:
       - settings: stock=2&buyers=3
         ask: >-
           Three guests want the last two rooms instead. Each request reads the count without a lock, then subtracts one
           in the database if it saw a room. At worst, how many rooms are sold?
         right: "3"
-        fact: sold-3=72
         wrong: ["1", "2", "6"]
+        headline: At worst, {answer} rooms are sold, of the last two.
+        why: The last guest only has to read before the second room is gone.
       - settings: isolation=repeatable-read
         ask: >-
           Each request reads the count, then subtracts one if it saw a room, in a PostgreSQL Repeatable Read
-          transaction. How many of the 6 interleavings sell the room exactly once?
-        right: "6"
-        fact: sold-1=6
-        wrong: ["0", "2", "4"]
+          transaction. At worst, how many guests get the last room?
+        right: "1"
+        wrong: ["0", "2", "None: they deadlock"]
+        headline: Only {answer} guest gets the last room.
+        why: Both update the same row, so PostgreSQL aborts the second transaction with a serialization error.
     fixes:
       - fix: Put the availability check in the update's WHERE clause
         outcome: holds

@@ -508,16 +508,20 @@ curveballs:
         The batch reports 5 errors. The sum is stored durably, and the queue delivers at least once. How many errors end
         up in the sum?
       right: "10"
-      fact: after-crash=duplicate
       wrong: ["0", "5", "15"]
+      answer: "5 * effects_in_sequence"
+      headline: The batch of 5 is added {effects_in_sequence} times, so the sum has {answer} errors.
+      why: Nothing records the first addition, so the redelivery is added again.
     variants:
       - settings: crash=after-step-3
         ask: >-
           A batch reports 8 errors. The ingester checks its ID, adds it to the sum, and notes the ID, all durably. It
           crashes after that instead, and the queue redelivers. How many errors end up in the sum?
         right: "8"
-        fact: after-crash=once
         wrong: ["0", "10", "16"]
+        answer: "8 * effects_in_sequence"
+        headline: The batch is added once, so the sum has {answer} errors.
+        why: The ID was noted before the crash, so the redelivery is skipped.
     fixes:
       - fix: Send running totals, stored by series and timestamp
         outcome: holds

@@ -368,16 +368,19 @@ curveballs:
         The endpoint renews a subscription on every call. The queue hides a message from other senders for a limited
         time. How many renewals are there in the end?
       right: "2"
-      fact: after-crash=duplicate
       wrong: ["0", "1", One for each sender in the pool]
+      answer: effects_in_sequence
+      headline: The subscription is renewed {answer} times.
+      why: The queue shows the message again, and nothing tells the next sender about the first call.
     variants:
       - settings: crash=after-step-1
         ask: >-
           The sender instead dies right before the call, with its "sent" record still uncommitted. The queue hides a
           message for a limited time, and every call renews a subscription. How many renewals are there in the end?
         right: "1"
-        fact: after-crash=once
         wrong: ["0", "2", One for each sender in the pool]
+        headline: There's {answer} renewal, by the second sender.
+        why: The first sender never called, and its record is rolled back.
     fixes:
       - fix: Have receivers deduplicate by timer, version, and due time
         outcome: holds

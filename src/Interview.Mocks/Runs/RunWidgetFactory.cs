@@ -1,4 +1,5 @@
 using Interview.Playback.Narrators;
+using Interview.Playback.Races;
 using Interview.Playback.Stage;
 using Interview.Playback.Widgets;
 using Interview.Questions;
@@ -37,7 +38,16 @@ public sealed class RunWidgetFactory(QuestionBank bank, SituationRunCache runs)
 
         var run = runs.GetRun(scenario, settings);
         var widget = CreateDefinition(scenario);
-        var frame = WidgetFrame.CreateReadOnly(widget, settings, run, new RunWording(drill.Slots, HidesFix: true));
+        var wording = new RunWording(drill.Slots, HidesFix: true);
+        var witness = RaceSelection.FindWitness(run, prediction.Answer);
+        var frame = WidgetFrame.CreateReadOnly(widget, settings, run, wording, witness);
+
+        // A race's count of orders isn't what was asked, and a stored script may count them differently.
+        if (frame.Race is not null)
+        {
+            frame = frame with { Formula = [] };
+        }
+
         try
         {
             if (new PredictionProof(prediction, run).FormatHeadline() is { } headline)

@@ -9,8 +9,8 @@ using Interview.Playback.Widgets;
 using Interview.Questions;
 using Interview.Questions.Checking;
 using Interview.Questions.Kinds;
-using Interview.Questions.Kinds.Drills;
 using Interview.Questions.Kinds.Fix;
+using Interview.Questions.Kinds.Predict;
 using Interview.Questions.Runs;
 using Interview.Questions.Stories;
 using Interview.Simulation.Races;
@@ -169,17 +169,22 @@ public sealed class AnswerWidgetFactory(QuestionBank bank, Question question, An
 
     private WidgetModel CreateForScenario(ScenarioSetup setup)
     {
-        var (scenario, settings) = ScenarioLink.Read(setup.Link);
-        var frame = CreateFrame(setup);
+        var shown = SelectWitness(setup);
+        return new WidgetModel(ApplyVerdict(CreateFrame(shown)), isFinal ? shown.Url : "");
+    }
 
-        // A drill counts the scenario's interleavings, so the board's own count would seem to contradict it.
-        var hidesCount = question is DrillQuestion && RaceNarrator.Find(scenario, settings)?.View.IsExcerpt == false;
-        if (hidesCount)
+    /// <summary>A race opens on an order whose own ending shows what's asked.</summary>
+    private ScenarioSetup SelectWitness(ScenarioSetup setup)
+    {
+        var (scenario, settings) = ScenarioLink.Read(setup.Link);
+        if (!RaceNarrator.Narrates(scenario))
         {
-            frame = frame with { Formula = [], Hint = "" };
+            return setup;
         }
 
-        return new WidgetModel(ApplyVerdict(frame), isFinal ? setup.Url : "");
+        var run = scenario.Run(settings, SituationRunCache.Seed);
+        var asked = (question as PredictQuestion)?.Drill.Asked.Name.Replace('-', '_');
+        return setup with { Selection = RaceSelection.FindWitness(run, asked, question.Run?.Answer, setup.Headline) };
     }
 
     private WidgetFrame CreateFrame(ScenarioSetup setup)

@@ -33,7 +33,7 @@ public sealed class RaceView
 
     public RaceSummary Summary { get; }
 
-    /// <summary>Explains how the orders are counted, or what the picture leaves out.</summary>
+    /// <summary>Explains a setting, or what the picture leaves out.</summary>
     public string Note { get; init; } = "";
 
     /// <summary>Whether it shows only part of a larger run, so that its own orders and verdict don't apply.</summary>

@@ -1,5 +1,6 @@
 using Interview.Playback.Narrators;
 using Interview.Playback.Narrators.Races;
+using Interview.Playback.Races;
 using Interview.Playback.Search;
 using Interview.Playback.Stage;
 using Interview.Playback.Steering;
@@ -58,7 +59,7 @@ public sealed class ScenarioView
     public bool IsRace => RaceNarrator.Narrates(Scenario);
 
     /// <summary>What the widget shows. A race widget shows runs and steps itself, without the stage.</summary>
-    public ScenarioState WidgetState => field ??= RaceLinks.Resolve(State);
+    public ScenarioState WidgetState => field ??= IsRace ? SelectOrder() : State;
 
     /// <summary>Whether the page plays a run on the stage instead of showing its result.</summary>
     public bool IsPlayback => WidgetState is { Choices: not null } or { At: not null }
@@ -117,7 +118,7 @@ public sealed class ScenarioView
         var given = UrlQuery.Parse(query, defaults: story?.Defaults);
         var words = story.GetSettingWords();
         var address = ScenarioPageUrl.Parse(scenario, given, words);
-        address = address with { State = RaceLinks.Normalize(address.State) };
+        address = address with { State = Normalize(address.State) };
         return new(story, given, runs, ResolvedRun.Resolve(address, given, new RunRenamer(story)));
     }
 
@@ -127,6 +128,38 @@ public sealed class ScenarioView
 
     /// <summary>The same page after a search.</summary>
     public ScenarioView WithSearch(RunSearch search) => new(Story, Query, _runs, Resolved.WithSearch(search));
+
+    private static ScenarioState Normalize(ScenarioState state)
+    {
+        var (settings, selection) = RaceSelection.Normalize(state.Scenario, state.Settings, state.Selection);
+        return state with { Settings = settings, Selection = selection };
+    }
+
+    /// <summary>Turns the URL's run and step into the race widget's selection.</summary>
+    private ScenarioState SelectOrder()
+    {
+        if (State is { Choices: null, At: null })
+        {
+            return State;
+        }
+
+        var race = (RaceNarrator)Narrator;
+        RaceSelection selection;
+        if (State.Choices is { } choices)
+        {
+            var played = race.Replay(State.ChoicesToMoment!.Value);
+            var isPartway = !choices.IsEmpty && !played.IsComplete;
+            selection = new(race.Replay(choices).Order, isPartway ? played.Order.Count : null);
+        }
+        else
+        {
+            // The step counts events, several of which make up a card.
+            var share = (double)State.At!.Value / race.Trace.Events.Length;
+            selection = race.View.Selection with { Step = (int)Math.Ceiling(share * race.View.Run.Order.Count) };
+        }
+
+        return Normalize(State with { Choices = null, At = null, Selection = selection.ToString() });
+    }
 
     private StagedRun CreateStagedRun()
     {

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Interview.Playback.Races;
 using Interview.Playback.Runs;
 using Interview.Playback.Stage;
 using Interview.Simulation.Scenarios;
@@ -19,7 +20,7 @@ public sealed record FrameKey(IScenario Scenario, Settings Settings, ulong Seed,
     {
         var values = UrlQuery.Parse(query);
         var seedText = values[ScenarioState.SeedKey].FirstOrDefault();
-        var (settings, selection) = RaceLinks.Normalize(
+        var (settings, selection) = RaceSelection.Normalize(
             scenario,
             Settings.Read(scenario, query).Settings,
             values[ScenarioState.SelectionKey].FirstOrDefault() ?? "");

@@ -34,12 +34,11 @@ internal sealed class ProgramNarrator : INarrator<ProgramState, Turn>
 
         if (_system.IsBroken(after))
         {
-            _trace.Add(_storeLane, TraceEventKind.Violation, _system.Broken(after));
+            AddViolation(_system.Broken(after));
         }
     }
 
-    /// <summary>Sets the time of the steps that follow.</summary>
-    public void At(long? microseconds) => _trace.AtMicroseconds = microseconds;
+    public void AddViolation(string text) => _trace.Add(_storeLane, TraceEventKind.Violation, text);
 
     public Trace Build() => _trace.Build();
 
@@ -107,20 +106,6 @@ internal sealed class ProgramNarrator : INarrator<ProgramState, Turn>
 
     private void RecordReply(Happening happening, int sendEvent)
     {
-        if (_system.Replies?.Invoke(happening) is { } reply)
-        {
-            if (reply.IsLost)
-            {
-                _trace.Drop(happening.Thread, sendEvent, reply.Text);
-            }
-            else
-            {
-                _trace.Receive(happening.Thread, sendEvent, reply.Text);
-            }
-
-            return;
-        }
-
         var locals = Locals(happening);
         _trace.Receive(happening.Thread, sendEvent, $"{Name(happening)} {DescribeReply(happening, locals)}.", locals);
         if (happening.Kind != HappeningKind.Restarts && happening.After.Threads[happening.Thread].End == ThreadEnd.None)
@@ -176,10 +161,8 @@ internal sealed class ProgramNarrator : INarrator<ProgramState, Turn>
         return new StateChange(variable, executed.Result.Values[0].ToString(CultureInfo.InvariantCulture));
     }
 
-    private string? FindLock(ExecutedStatement executed) => executed.Statement switch
+    private static string? FindLock(ExecutedStatement executed) => executed.Statement switch
     {
-        // A scenario can use a mutex for something else, such as the delivery of a message.
-        Acquire when _system.DescribeStatement?.Invoke(executed) is not null => null,
         Acquire acquire => acquire.Mutex,
         LockingRead read => read.Variable,
         _ => null,

@@ -14,22 +14,16 @@ internal sealed record ProgramRun(
     /// <summary>Runs a program with a given schedule.</summary>
     /// <param name="system">The program.</param>
     /// <param name="turns">The schedule. Each turn must be enabled when it is reached.</param>
+    /// <param name="violation">What's wrong with the run, even if it keeps the program's promise, or null.</param>
     /// <exception cref="ArgumentException">A turn is not possible.</exception>
-    public static ProgramRun Of(ProgramSystem system, IEnumerable<Turn> turns) =>
-        Of(system, turns.Select(turn => (turn, AtMicroseconds: (long?)null)));
-
-    /// <summary>Runs a program with a schedule of timestamped turns.</summary>
-    /// <param name="system">The program.</param>
-    /// <param name="turns">The turns with their times since the start, in microseconds, or null.</param>
-    /// <exception cref="ArgumentException">A turn is not possible.</exception>
-    public static ProgramRun Of(ProgramSystem system, IEnumerable<(Turn Turn, long? AtMicroseconds)> turns)
+    public static ProgramRun Of(ProgramSystem system, IEnumerable<Turn> turns, string? violation = null)
     {
         var narrator = new ProgramNarrator(system);
         var state = system.Initial;
         var taken = ImmutableArray.CreateBuilder<Turn>();
         var choices = ImmutableArray.CreateBuilder<ushort>();
         var enabled = new List<Turn>();
-        foreach (var (turn, at) in turns)
+        foreach (var turn in turns)
         {
             enabled.Clear();
             system.Enabled(state, enabled);
@@ -38,11 +32,15 @@ internal sealed record ProgramRun(
                 throw new ArgumentException($"Turn {taken.Count + 1} is not possible.", nameof(turns));
             }
 
-            narrator.At(at);
             narrator.Step(state, turn, next);
             choices.Add((ushort)enabled.IndexOf(turn));
             taken.Add(turn);
             state = next;
+        }
+
+        if (violation is not null && !system.IsBroken(state))
+        {
+            narrator.AddViolation(violation);
         }
 
         return new ProgramRun(taken.ToImmutable(), choices.ToImmutable(), state, narrator.Build());

@@ -57,14 +57,8 @@ public sealed class ProgramSystem
     /// </summary>
     public bool AbortsDeadlocks { get; init; }
 
-    /// <summary>Customizes the store's replies. A null function or result selects the default text.</summary>
-    internal Func<Happening, ThreadReply?>? Replies { get; init; }
-
     /// <summary>Says what a statement did in a scenario's own words, or returns null for the usual ones.</summary>
     internal Func<ExecutedStatement, string?>? DescribeStatement { get; init; }
-
-    /// <summary>An extra condition on final states, such as on the reply that a thread received.</summary>
-    internal Func<ProgramState, bool> AlsoKeeps { get; init; } = _ => true;
 
     /// <inheritdoc/>
     public ProgramState Initial { get; }
@@ -212,8 +206,7 @@ public sealed class ProgramSystem
         new(name, PropertyKind.Always, state => !IsLast(state) || holds(state));
 
     /// <summary>Whether a final state violates the postcondition, which by default is that all threads end.</summary>
-    public bool IsBroken(ProgramState state) =>
-        IsLast(state) && (Hangs(state) || !KeepsPromise(state) || !AlsoKeeps(state));
+    public bool IsBroken(ProgramState state) => IsLast(state) && (Hangs(state) || !KeepsPromise(state));
 
     /// <summary>Like <see cref="ValueOf"/>, but a missing value is <see cref="TextValues.Null"/>.</summary>
     public long GetValueOrNull(ProgramState state, string name)

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Numerics;
 using System.Text.Json.Serialization;
-using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Programs;
 
@@ -17,11 +16,6 @@ public readonly record struct OutcomeCount(
     long Value,
     [property: JsonConverter(typeof(BigIntegerJsonConverter))] BigInteger Count);
 
-/// <summary>A schedule that violates a program's postcondition.</summary>
-/// <param name="Turns">Its turns.</param>
-/// <param name="DecidedAfter">The number of turns after which a violation is unavoidable.</param>
-public sealed record WrongSchedule(ImmutableArray<Turn> Turns, int DecidedAfter);
-
 /// <summary>One turn of a replayed schedule, with counts of its passing and failing continuations.</summary>
 /// <param name="Turn">Whose turn it was.</param>
 /// <param name="Happenings">The events that the turn caused, including in unblocked threads.</param>
@@ -34,27 +28,3 @@ public sealed record JudgedTurn(
     ProgramState State,
     [property: JsonConverter(typeof(BigIntegerJsonConverter))] BigInteger StillRight,
     [property: JsonConverter(typeof(BigIntegerJsonConverter))] BigInteger StillWrong);
-
-/// <summary>Generates random big integers.</summary>
-internal static class BigRandom
-{
-    /// <summary>Returns a uniformly random integer in [0, bound). The bound must be at least 1.</summary>
-    public static BigInteger Below(BigInteger bound, Xoshiro256 random)
-    {
-        var bits = (int)bound.GetBitLength();
-        while (true)
-        {
-            var drawn = BigInteger.Zero;
-            for (var drawnBits = 0; drawnBits < bits; drawnBits += 64)
-            {
-                drawn = (drawn << 64) | random.Next();
-            }
-
-            drawn &= (BigInteger.One << bits) - 1;
-            if (drawn < bound)
-            {
-                return drawn;
-            }
-        }
-    }
-}

@@ -95,26 +95,6 @@ public sealed partial class ScheduleSpace
         return count;
     }
 
-    /// <summary>Counts the runs with at least one event of a given kind.</summary>
-    public BigInteger CountRunsWith(HappeningKind kind)
-    {
-        var runsWithout = new BigInteger[_nodes.Length];
-        for (var i = 0; i < _nodes.Length; i++)
-        {
-            runsWithout[i] = _nodes[i].IsLast ? BigInteger.One : BigInteger.Zero;
-            foreach (var (turn, next) in _nodes[i].Next)
-            {
-                var happens = System.Happenings(_nodes[i].State, turn).Any(happening => happening.Kind == kind);
-                if (!happens)
-                {
-                    runsWithout[i] += runsWithout[next];
-                }
-            }
-        }
-
-        return Total - runsWithout[^1];
-    }
-
     /// <summary>Counts runs by a value of their final state, in ascending order of value.</summary>
     /// <param name="value">Returns the value for a final state.</param>
     public ImmutableArray<OutcomeCount> Distribution(Func<ProgramState, long> value)

@@ -20,6 +20,20 @@ public sealed record RaceRun(ProgramSystem System, Sequence<int> Order, ProgramS
     public static RaceRun Start(ProgramSystem system, IEnumerable<int> order) =>
         new RaceRun(system, [], system.Initial).Continue(order);
 
+    /// <summary>Runs a link's choices, each of which is an index among the clients that can send a step.</summary>
+    public static RaceRun Replay(ProgramSystem system, IEnumerable<ushort> choices)
+    {
+        var run = Start(system, []);
+        foreach (var choice in choices)
+        {
+            var enabled = new List<Turn>();
+            system.Enabled(run.Last, enabled);
+            run = run.Continue([enabled[choice].Thread]);
+        }
+
+        return run;
+    }
+
     /// <summary>Runs the remaining steps, with the clients taking turns.</summary>
     public RaceRun Finish()
     {

@@ -74,7 +74,7 @@ internal static class ShippedPrograms
         }
 
         return queries.Select(query => Settings.Read(scenario, query[1..]).Settings)
-            .Select(settings => ((RaceNarrator)Narrator.Create(story: null, settings, run)).Program)
+            .Select(settings => ((RaceNarrator)Narrator.Create(story: null, settings, run)).Text)
             .Distinct()
             .Select(ProgramText.Parse);
     }

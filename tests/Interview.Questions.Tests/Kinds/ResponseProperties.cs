@@ -29,7 +29,7 @@ public sealed class ResponseProperties
         Gen.Elements("0", "1", "2", "3", ",", ".", "-", " ", "s", "%", "e", "true", "9.778", "\0", "−", "|", "\n")
             .ArrayOf()
             .Select(string.Concat),
-        Gen.Elements("A", "B", "Z", "-", "_").ArrayOf().Select(steps => $"1.lost-update.1.1..{string.Concat(steps)}"),
+        Gen.Elements("A", "B", "Z", "-", "_").ArrayOf().Select(steps => $"1.lost-update.2.1..{string.Concat(steps)}"),
         Gen.Choose(0, 99).Select(pause => DrillSamples.Lease(pause)),
         Gen.Elements("holds", "linearizable", "sequential", "0,2", "6"));
 

@@ -39,7 +39,7 @@ public sealed class RunKindTests
     {
         Assert.Equal(4, _break.RightAnswer.Plain.Split('\n').Length);
         Assert.Contains(
-            "href=\"/scenarios/lost-update?run=1.lost-update.1.1.", _break.RightAnswer.Html, StringComparison.Ordinal);
+            "href=\"/scenarios/lost-update?run=1.lost-update.2.1.", _break.RightAnswer.Html, StringComparison.Ordinal);
         Assert.Contains("Pause lasts: ", _set.RightAnswer.Plain, StringComparison.Ordinal);
     }
 
@@ -47,11 +47,11 @@ public sealed class RunKindTests
     [InlineData("", "This isn't a valid run.")]
     [InlineData("holds", "This isn't a valid run.")]
     [InlineData("1.paxos.1.1..A", "This is a run of paxos")]
-    [InlineData("1.lost-update.2.1..AA", "This run uses version 2")]
-    [InlineData("1.lost-update.1.1.clients_9.AA", "This run cannot be set up.")]
-    [InlineData("1.lost-update.1.1.clients_3.AA", "This run's settings don't match")]
-    [InlineData("1.lost-update.1.1..", "Take at least one step")]
-    [InlineData("1.lost-update.1.1..AZ", "This run is not possible. Step 2")]
+    [InlineData("1.lost-update.1.1..AA", "This run uses version 1")]
+    [InlineData("1.lost-update.2.1.clients_9.AA", "This run cannot be set up.")]
+    [InlineData("1.lost-update.2.1.clients_3.AA", "This run's settings don't match")]
+    [InlineData("1.lost-update.2.1..", "Take at least one step")]
+    [InlineData("1.lost-update.2.1..AZ", "This run is not possible. Step 2")]
     public void What_is_no_run_of_the_drill_is_refused_in_a_sentence(string submitted, string problem)
     {
         var reading = _break.Read(submitted);
@@ -64,11 +64,11 @@ public sealed class RunKindTests
     // Defaults may be left out and the seed does not matter: equal answers have one form.
     [Fact]
     public void Equal_runs_have_one_response() => Assert.Equal(
-        DrillSamples.LostUpdate(0, 1, 0, 0), Canonical(_break, "1.lost-update.1.77.clients_2.ABAA"));
+        DrillSamples.LostUpdate(0, 1, 0, 0), Canonical(_break, "1.lost-update.2.77.clients_2.ABAA"));
 
     [Fact]
     public void An_answer_stored_before_a_setting_was_added_keeps_its_score() => Assert.Equal(
-        1, _break.Mark("1.lost-update.1.1.clients_2~~steps_2~~style_read-then-write~~view_one-schedule.ABAA").Score);
+        1, _break.Mark("1.lost-update.2.1.clients_2~~steps_2~~style_read-then-write~~view_one-schedule.ABAA").Score);
 
     [Fact]
     public void A_run_over_the_budget_is_wrong_with_the_counts()

@@ -57,7 +57,6 @@ public sealed class CounterTests
 
             Assert.Equal((all, all), (space.Total, space.Right));
             Assert.Equal($"{threads}:{all}", Texts.Of(space, "x"));
-            Assert.Null(space.ShortestWrong());
         }
     }
 
@@ -104,16 +103,6 @@ public sealed class CounterTests
         var space = Texts.Executions(Texts.Same(threads, $"shared x = 0\nmutex m\n{Counter[13..]}", steps));
 
         Assert.Equal((executions, executions), (space.Total, space.Right));
-    }
-
-    [Fact]
-    public void The_shortest_wrong_schedule_is_decided_when_both_have_read()
-    {
-        var program = Texts.Same(2, Counter, ReadX, WriteX);
-        var wrong = Texts.Schedules(program).ShortestWrong()!;
-
-        Assert.Equal("ABAB", ScheduleText.Print(program, wrong.Turns));
-        Assert.Equal(2, wrong.DecidedAfter);
     }
 
     [Fact]

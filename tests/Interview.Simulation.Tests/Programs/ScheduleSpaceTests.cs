@@ -1,6 +1,5 @@
 using FsCheck;
 using FsCheck.Fluent;
-using Interview.Simulation.Kernel;
 using Interview.Simulation.Programs;
 using Interview.Simulation.Tests.Fixtures;
 
@@ -60,23 +59,6 @@ public sealed class ScheduleSpaceTests
 
         // Only A or only B runs first to its end, or both hold one lock: 2 right, AB and BA wrong.
         Assert.Equal((4, 2), ((int)space.Total, (int)space.Right));
-        Assert.Equal(2, space.ShortestWrong()!.DecidedAfter);
-    }
-
-    [Fact]
-    public void Draws_are_wrong_schedules_and_the_share_of_right_ones_is_sampled()
-    {
-        var space = Texts.Schedules(Texts.Same(3, "shared x = 0\npromise x = 3", "read x -> v", "write x = v + 1"));
-        var random = new Xoshiro256(5);
-
-        for (var i = 0; i < 50; i++)
-        {
-            Assert.False(space.System.KeepsPromise(space.Judge(space.Draw(random))[^1].State));
-        }
-
-        // 6 of 90; four standard errors of 20,000 draws are 0.007.
-        var share = space.Sample(20_000, random, space.System.KeepsPromise).Share;
-        Assert.Equal(6.0 / 90, share, .0071);
     }
 
     [Fact]

@@ -1,3 +1,4 @@
+using Interview.Simulation.Races;
 using Interview.Simulation.Scenarios;
 using Interview.Simulation.Traces;
 
@@ -65,7 +66,10 @@ internal static class Ran
         var times = events.Select(happened => happened.AtMicroseconds).OfType<long>().ToArray();
 
         Assert.True(run.Holds() != run.ShowsViolation(), $"{query}: holds and violation are both {run.Holds()}");
-        Assert.True(events.Length is >= 1 and <= MaxEvents, $"{query}: {events.Length} events");
+
+        // A race is read as cards instead, each of which has four events.
+        var maxEvents = run.Result is RaceWitnesses ? 2 * MaxEvents : MaxEvents;
+        Assert.True(events.Length >= 1 && events.Length <= maxEvents, $"{query}: {events.Length} events");
         Assert.True(times.Order().SequenceEqual(times), $"{query}: time goes back");
         Assert.All(events, happened => Assert.EndsWith(".", happened.Text, StringComparison.Ordinal));
         Assert.All(run.Verdicts, verdict => Assert.EndsWith(".", verdict.Reason, StringComparison.Ordinal));

@@ -131,11 +131,11 @@ public sealed partial class ScenarioCatalogTests
     public void A_link_can_hold_another_run_than_the_one_shown()
     {
         // Two clients read and write in turn: nothing is lost.
-        var run = ScenarioCatalog.Repeat(new RunId("lost-update", 1, "", 1, [0, 0, 0, 0]));
+        var run = ScenarioCatalog.Repeat(new RunId("lost-update", 2, "", 1, [0, 0, 0, 0]));
 
         Assert.DoesNotContain(run.Trace.Events, happened => happened.Kind == TraceEventKind.Violation);
         Assert.Throws<ArgumentOutOfRangeException>(
-            () => ScenarioCatalog.Repeat(new RunId("lost-update", 1, "", 1, [0, 0, 0, 9])));
+            () => ScenarioCatalog.Repeat(new RunId("lost-update", 2, "", 1, [0, 0, 0, 9])));
     }
 
     private static Settings Read(IScenario scenario, string query)

@@ -14,8 +14,7 @@ public sealed class SpokenReasonTests
     [InlineData("heartbeats", "missed=10", "lost once in more than 1,000 years on average")]
     [InlineData("stampede", "ttl=600&jitter=10&keys=1000", "1,000 keys expire over 120 s, 8.3 each second")]
     [InlineData("ring", "scheme=mod", "12,010 of 20,000 sample keys move")]
-    [InlineData("duplicate-delivery", "deliveries=in-sequence", "the effect is applied once")]
-    [InlineData("lost-update", "clients=4", "of 2,520 interleavings")]
+    [InlineData("lost-update", "clients=4", "of 2,520 orders")]
     public void A_reason_says_its_numbers_short(string scenario, string query, string said) =>
         Assert.Contains(
             Ran.Scenario(scenario, query).Verdicts,

@@ -35,7 +35,7 @@ public sealed class OnePageTests(App app)
 
     [Theory]
     [InlineData("ring", "Keys move from n0 to n4.", "Keys move from S1 to S5.")]
-    [InlineData("lost-update", "A reads x = 0.", "Client A reads counter = 0.")]
+    [InlineData("lost-update", "A reads counter = 0.", "Client A reads counter = 0.")]
     [InlineData("lost-update", "The store answers A.", "The database answers Client A.")]
     [InlineData("lost-update", "A write of B is lost.", "A write of Client B is lost.")]
     [InlineData("outbox-relay", "Relay A waits for relay B.", "Relay A waits for relay B.")]

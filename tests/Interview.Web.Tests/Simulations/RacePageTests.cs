@@ -8,7 +8,7 @@ namespace Interview.Web.Tests.Simulations;
 [Collection(nameof(SharedApp))]
 public sealed class RacePageTests(App app)
 {
-    private const string Run = "run=1.lost-update.1.1.clients_2~~steps_2~~style_read-then-write~~view_one-schedule.";
+    private const string Run = "run=1.lost-update.2.1.clients_2~~steps_2~~style_read-then-write~~view_one-schedule.";
 
     private readonly HttpClient _browser = app.CreateClient();
 
@@ -32,6 +32,26 @@ public sealed class RacePageTests(App app)
             Assert.Empty(page.QuerySelectorAll("scenario-stage, .callout[data-kind=warning], .framed-notice"));
             Assert.DoesNotContain("\"type\":\"server\"", page.Source.Text, StringComparison.Ordinal);
         }
+    }
+
+    [Fact]
+    public async Task The_numbers_count_the_same_aborts_as_the_board()
+    {
+        var page = await _browser.Page("/scenarios/lost-update?style=atomic-increment&isolation=repeatable-read");
+        var text = page.Words("scenario-page");
+
+        Assert.Contains("All 4 orders are safe, but 2 need a retry.", text, StringComparison.Ordinal);
+        Assert.Matches(@"Orders that need a retry\D*2\b", text);
+        Assert.NotNull(page.QuerySelector("#take-control a[href='/try/programs']"));
+    }
+
+    [Fact]
+    public async Task A_link_to_a_run_of_the_earlier_rules_opens_and_says_so()
+    {
+        var page = await _browser.Page("/scenarios/lost-update?run=1.lost-update.1.1.clients_2.ABAA");
+
+        Assert.NotNull(page.QuerySelector(".race-board"));
+        Assert.Contains("version 1 of the rules", page.Words("#notices"), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -1,26 +1,24 @@
 using Interview.Playback.Drawing;
-using Interview.Simulation;
+using Interview.Simulation.Scenarios.RowLockReaders;
 
 namespace Interview.Playback.Narrators.Races;
 
 internal sealed class RowLockReadersNarrator : RaceNarrator
 {
-    private const int SecondsUntilWrite = 2;
-    private const int SecondsUntilCommit = 5;
-
     public override IReadOnlyList<Slot> Slots => [Row, Update, OldValue, NewValue, FinalValue];
 
-    protected override int ClientCount => 2;
+    protected override RowLockProgram Program
+    {
+        get
+        {
+            var table = Row.IsDefault ? "accounts" : ToIdentifier(Row.Plural, "records");
 
-    protected override string Declarations => $"""
-        shared {Column} = {Initial} in {Table}
-        counter Added hidden
-        promise {Column} = Added + {Initial}
-        """;
-
-    protected override Sequence<int>? OpeningOrder => Replay(Run.Id.Choices)!.Order;
-
-    protected override double? Interleavings => null;
+            // A mock's own values needn't be numbers, so its row counts versions instead.
+            return OldValue.IsDefault
+                ? new(Settings) { Table = table, Row = Row.Text }
+                : new(Settings) { Table = table, Row = Row.Text, Column = "version", Initial = 1, Amount = 1 };
+        }
+    }
 
     private Slot Row => GetLabelSlot("row", "row");
 
@@ -32,37 +30,7 @@ internal sealed class RowLockReadersNarrator : RaceNarrator
 
     private Slot FinalValue => GetLabelSlot("value-3", "111");
 
-    private string Table => Row.IsDefault ? "accounts" : ToIdentifier(Row.Plural, "records");
-
-    /// <summary>A mock's own values needn't be numbers, so its row counts versions instead.</summary>
-    private string Column => OldValue.IsDefault ? "balance" : "version";
-
-    private int Initial => OldValue.IsDefault ? 100 : 1;
-
     protected override string GetName(int client) => $"T{client + 1}";
-
-    protected override IEnumerable<string> ListSteps(int client)
-    {
-        if (client == 0)
-        {
-            var start = GetInt("writer");
-            var amount = OldValue.IsDefault ? 10 : 1;
-            return
-            [
-                $"begin read-committed; read {Column} -> seen for update \"Locks the {Row} at {start} s\"",
-                $"write {Column} = seen + {amount} \"Writes {{{Column}}} at {start + SecondsUntilWrite} s\"",
-                $"commit \"At {start + SecondsUntilCommit} s\"; count Added by {amount}",
-            ];
-        }
-
-        var statement = Settings.Text("statement") switch
-        {
-            "update" => $"update {Column} = {Column} + 1; count Added",
-            "select-for-update" => $"*read {Column} -> seen for update",
-            _ => $"read {Column} -> seen",
-        };
-        return [HasSetting("isolation", "repeatable-read") ? $"begin snapshot; {statement}; commit \"\"" : statement];
-    }
 
     protected override ScenarioResult Conclude(ScenarioResult result)
     {
@@ -71,7 +39,7 @@ internal sealed class RowLockReadersNarrator : RaceNarrator
         var verb = HasSetting("statement", "update") ? Update.Text : "reads";
         var action = $"{verb} {(outcome == "new value" ? NewValue : OldValue)}";
         var start = GetInt("reader");
-        var commit = GetInt("writer") + SecondsUntilCommit;
+        var commit = Program.CommitsAt;
         if (outcome == "error 40001")
         {
             return new(

@@ -1,45 +1,36 @@
 using Interview.Playback.Drawing;
 using Interview.Playback.Races;
-using Interview.Playback.Runs;
-using Interview.Simulation;
+using Interview.Simulation.Races;
 using Interview.Simulation.Scenarios.VersionCheck;
 
 namespace Interview.Playback.Narrators.Races;
 
 internal sealed class VersionCheckNarrator : RaceNarrator
 {
-    /// <summary>Every resend fails in the same way.</summary>
-    private const int MaxResendsShown = 2;
-
     public override IReadOnlyList<Slot> Slots => [Actor, Store];
 
-    protected override int ClientCount => Math.Min(Writers, VersionCheckScenario.MaxScheduledWriters);
+    protected override VersionCheckProgram Program =>
+        new(Settings) { Table = Store.IsDefault ? "records" : ToIdentifier(Store.Plural, "records") };
 
-    protected override string Declarations => $$"""
-        shared version = 0 in {{Table}}
-        promise version = {{ClientCount}}
-        failure "Nothing is overwritten, but {{RetryText}}, this run saves {version} of {{ClientCount}} changes."
-        success "Every change is saved, but that can take {{ClientCount * (ClientCount + 1) / 2}} attempts."
+    protected override string Messages => $$"""
+        failure "Nothing is overwritten, but without a fresh read, this run saves {version} of {{Shown}} changes."
+        success "Every change is saved, but that can take {{Shown * (Shown + 1) / 2}} attempts."
         """;
-
-    protected override bool MatchesModel => ExcerptNote is null && (MaxRetries == 0 || InvariantHolds);
-
-    /// <summary>An empty order makes the clients take turns, as they do in the scenario's rounds.</summary>
-    protected override Sequence<int>? OpeningOrder => Sequence.Of<int>([]);
 
     protected override string? ExcerptNote
     {
         get
         {
-            if (Writers > ClientCount)
+            if (Writers > Shown)
             {
-                return $"The picture shows the first {ClientCount} of {Writers} {Actor.Plural}. "
+                return $"The picture shows the first {Shown} of {Writers} {Actor.Plural}. "
                     + "The result counts all of them.";
             }
 
-            if (Resends && MaxRetries is null or > MaxResendsShown)
+            if (Program is { Resends: true, MaxRetries: null or > VersionCheckProgram.MaxResends })
             {
-                return $"The picture stops after {MaxResendsShown} retries. The later ones fail in the same way.";
+                return $"The picture stops after {VersionCheckProgram.MaxResends} retries. "
+                    + "The later ones fail in the same way.";
             }
 
             return null;
@@ -50,41 +41,45 @@ internal sealed class VersionCheckNarrator : RaceNarrator
 
     private Slot Store => GetLabelSlot("store", "database");
 
-    private string Table => Store.IsDefault ? "records" : ToIdentifier(Store.Plural, "records");
+    private int Writers => Program.Writers;
 
-    private int Writers => GetInt("writers");
-
-    private bool Resends => HasSetting("resend", "blind");
-
-    /// <summary>The retry limit, or null if there's none.</summary>
-    private int? MaxRetries =>
-        HasSetting("arrival", "lockstep") ? ScenarioPageUrl.ParseNumber(Settings.Text("retries")) : 0;
-
-    private string RetryText
-    {
-        get
-        {
-            if (MaxRetries == 0)
-            {
-                return "without retries";
-            }
-
-            return Resends ? "without a fresh read" : "with limited retries";
-        }
-    }
+    private int Shown => Program.ClientCount;
 
     protected override string GetName(int client) => $"{Actor.Label} {RaceSelection.GetLetter(client)}";
 
-    protected override IEnumerable<string> ListSteps(int client) =>
-        ["read version -> v", $"*compare-and-set version from v to v + 1 or {FormatLossAction()} \"Saved\""];
-
     protected override ScenarioResult Conclude(ScenarioResult result)
     {
-        if (ExcerptNote is null)
+        if (ExcerptNote is not null)
         {
-            return result;
+            return SummarizeRounds();
         }
 
+        return View.Race.Outcome == RaceOutcome.NeedsRetry ? SummarizeRefusals() : result;
+    }
+
+    /// <summary>A refusal is the check at work, so it's amber instead of red.</summary>
+    private ScenarioResult SummarizeRefusals()
+    {
+        var refused = Race.ListRejected(View.Run.Last).Select(GetName).ToList();
+        if (refused.Count == 0)
+        {
+            return new(
+                DesignOutcome.Unavailable,
+                "In this order, every change is saved.",
+                $"If two {Actor.Plural} read the same version, the later save is refused.");
+        }
+
+        var sentence = Program.MaxRetries == 0
+            ? Prose.FormatList([.. refused], "is refused, and has to retry", "are refused, and have to retry")
+            : Prose.FormatList([.. refused], "runs out of retries", "run out of retries");
+        return new(
+            DesignOutcome.Unavailable,
+            $"{sentence}.",
+            $"Nothing is overwritten: this run saves {Writers - refused.Count} of {Writers} changes.");
+    }
+
+    private ScenarioResult SummarizeRounds()
+    {
         if (InvariantHolds)
         {
             var attempts = Prose.FormatNumber(GetFact("attempts"));
@@ -94,27 +89,18 @@ internal sealed class VersionCheckNarrator : RaceNarrator
                 $"One winner per round: {Writers} × ({Writers} + 1) ÷ 2 = {attempts}.");
         }
 
-        var saved = MaxRetries == 0 ? 1 : GetFact("successes");
+        var saves = $"this run saves {GetFact("successes")} of {Writers} changes";
+        if (Program.Resends)
+        {
+            return new(
+                DesignOutcome.Breaks,
+                $"Nothing is overwritten, but without a fresh read, {saves}.",
+                "A retry with the old version can't succeed.");
+        }
+
         return new(
-            DesignOutcome.Breaks,
-            $"Nothing is overwritten, but {RetryText}, this run saves {saved} of {Writers} changes.",
-            Resends && MaxRetries != 0
-                ? "A retry with the old version can't succeed."
-                : $"One wins per round, until retries run out. You see {ClientCount} of {Writers}.");
-    }
-
-    private string FormatLossAction()
-    {
-        if (MaxRetries == 0)
-        {
-            return "stop";
-        }
-
-        if (Resends)
-        {
-            return $"resend {Math.Min(MaxRetries ?? MaxResendsShown, MaxResendsShown)}";
-        }
-
-        return MaxRetries < ClientCount - 1 ? $"retry {MaxRetries}" : "retry";
+            DesignOutcome.Unavailable,
+            $"Nothing is overwritten, but {(Program.MaxRetries == 0 ? "without" : "with limited")} retries, {saves}.",
+            $"One wins per round, until retries run out. You see {Shown} of {Writers}.");
     }
 }

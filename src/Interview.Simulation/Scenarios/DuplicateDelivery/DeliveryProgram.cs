@@ -1,5 +1,6 @@
-using Interview.Simulation.Formulas;
+using System.Globalization;
 using Interview.Simulation.Programs;
+using Interview.Simulation.Races;
 
 namespace Interview.Simulation.Scenarios.DuplicateDelivery;
 
@@ -8,90 +9,73 @@ namespace Interview.Simulation.Scenarios.DuplicateDelivery;
 /// If the first delivery crashes, exactly one redelivery follows, and it runs alone. A crash rolls back an open
 /// transaction, but doesn't undo external effects.
 /// </remarks>
-internal sealed class DeliveryProgram
+public sealed class DeliveryProgram(Settings settings) : RaceProgram
 {
-    public const string Effect = "effect";
+    public string Table { get; init; } = "balance";
 
-    private const int Deliveries = 2;
+    /// <summary>The column or counter that says how often the effect was applied.</summary>
+    public string Column { get; init; } = "refunds";
 
-    private readonly string _declarations;
-    private readonly string[] _steps;
+    public string Message { get; init; } = "message";
 
-    public DeliveryProgram(string consumer, bool hasDownstreamKey)
+    /// <summary>The external service that applies the effect, if any.</summary>
+    public string Provider { get; init; } = "provider";
+
+    /// <summary>The effect, as a clause that follows "the".</summary>
+    public string Effect { get; init; } = "customer is refunded";
+
+    public override int ClientCount => 2;
+
+    public bool IsConcurrent =>
+        settings.Text(DuplicateDeliveryScenario.Deliveries) == DuplicateDeliveryScenario.Concurrent
+        && CrashStep is null;
+
+    /// <summary>How many steps the first worker takes before it crashes, or null if it doesn't crash.</summary>
+    public int? CrashStep =>
+        int.TryParse(settings.Text(DuplicateDeliveryScenario.CrashPoint)[^1..], CultureInfo.InvariantCulture, out var n)
+            ? n
+            : null;
+
+    internal override IReadOnlyList<RaceInvariant> Invariants =>
+        [new("exactly-once", state => CountEffects(state) == 1, "the effect isn't applied exactly once")];
+
+    private protected override string Declarations => $"""
+        marker processed
+        {(Consumer == DuplicateDeliveryScenario.External ? $"counter {Column}" : $"shared {Column} = 0 in {Table}")}
+        promise {Column} = 1
+        """;
+
+    private string Consumer => settings.Text(DuplicateDeliveryScenario.Consumer);
+
+    internal long CountEffects(ProgramState state) => System.ValueOf(state, Column);
+
+    private protected override IEnumerable<string> ListSteps(int client)
     {
-        _declarations = consumer == DuplicateDeliveryScenario.External
-            ? $"shared mark = 0\ncounter {Effect}\npromise {Effect} = 1"
-            : $"shared mark = 0\nshared {Effect} = 0\npromise {Effect} = 1";
-        const string check = "read mark -> seen; require seen = 0";
-        const string insert = "begin read-committed; update mark = 1 when mark = 0";
-        const string apply = "update effect = effect + 1";
-        _steps = consumer switch
+        var skips = $"else \"Already processed: skips the {Message}\"";
+        var check = $"read processed -> found \"\"; require found = 0 \"Not processed yet\" {skips}";
+        var claim = $"begin read-committed; *insert processed \"Claims the {Message}\" {skips}";
+        var apply = $"update {Column} = {Column} + 1 \"The {Effect}\"";
+        var call = settings.IsOn(DuplicateDeliveryScenario.Key)
+            ? $"skip \"Calls the {Provider} with an idempotency key\"; count {Column} once"
+            : $"count {Column} \"Calls the {Provider}: the {Effect}\"";
+        const string Mark = "insert processed or continue \"Marks it as processed\"";
+        string[] steps = Consumer switch
         {
-            DuplicateDeliveryScenario.MarkFirst => [check, "write mark = 1", apply],
-            DuplicateDeliveryScenario.InsertFirst => [insert, $"{apply}; commit"],
-            DuplicateDeliveryScenario.External =>
-                [insert, hasDownstreamKey ? "count effect once" : "count effect", "commit"],
-            _ => [check, apply, "write mark = 1"],
+            DuplicateDeliveryScenario.MarkFirst => [check, Mark, apply],
+            DuplicateDeliveryScenario.InsertFirst => [claim, apply, "commit"],
+            DuplicateDeliveryScenario.External => [claim, call, "commit"],
+            _ => [check, apply, Mark],
         };
-    }
-
-    public int Steps => _steps.Length;
-
-    /// <summary>Creates a system in which the steps of both deliveries interleave in any order.</summary>
-    public ProgramSystem Concurrent() => CreateSystem(_ => string.Join('\n', _steps));
-
-    /// <summary>Runs the deliveries in sequence. The first crashes after the given number of steps, if any.</summary>
-    public ProgramRun InSequence(int? crashAfter)
-    {
-        var stepsOfFirst = Math.Min(crashAfter ?? Steps, Steps);
-        var first = string.Join('\n', _steps.Take(stepsOfFirst));
-        if (crashAfter is not null)
+        if (client == 0 && CrashStep is { } crashStep)
         {
-            first += "; crash";
+            return [.. steps.Take(crashStep), "crash"];
         }
 
-        var system = CreateSystem(delivery => delivery == 0 ? first : string.Join('\n', _steps));
-        return ProgramRun.Of(
-            system,
-            [.. Enumerable.Repeat(new Turn(0), stepsOfFirst), .. Enumerable.Repeat(new Turn(1), Steps)]);
-    }
-
-    /// <summary>Creates a system of two non-overlapping deliveries, one of which may crash partway.</summary>
-    public ProgramSystem OneByOne(int? crashAfter) => new(ProgramText.Parse(
-        $"mutex turn\n{_declarations}", Deliveries, delivery => GetLockedSteps(delivery, crashAfter)))
-    {
-        DescribeStatement = Describe,
-    };
-
-    /// <summary>Returns the number of times the effect has been applied.</summary>
-    /// <remarks>An external effect is the only counter. Any other effect is the second shared variable.</remarks>
-    public static long Effects(ProgramState state) =>
-        state.Counters.Count > 0 ? state.Counters[0] : state.Values[1];
-
-    private string GetLockedSteps(int delivery, int? crashAfter)
-    {
-        if (delivery == 0 && crashAfter is { } count)
+        if (client == 1 && !IsConcurrent)
         {
-            return $"lock turn\n{string.Join('\n', _steps.Take(count))}; crash";
+            return [$"after A; {steps[0]}", .. steps[1..]];
         }
 
-        return $"lock turn\n{string.Join('\n', _steps)}\nunlock turn";
+        return steps;
     }
-
-    private ProgramSystem CreateSystem(Func<int, string> steps) => new(
-        ProgramText.Parse(_declarations, Deliveries, steps),
-        broken: state =>
-            $"One message was delivered twice, and its effect was applied {ProseNumber.Times(Effects(state))}.")
-    {
-        DescribeStatement = Describe,
-    };
-
-    private static string? Describe(ExecutedStatement executed) => executed.Statement switch
-    {
-        Acquire => "takes the message",
-        Release => "releases the message",
-        CountOnce when Effects(executed.Before) > 0 => "sends a duplicate request, which is ignored",
-        Count or CountOnce => "triggers a refund",
-        _ => null,
-    };
 }

@@ -1,9 +1,6 @@
 using System.Collections.Immutable;
-using System.Globalization;
-using System.Numerics;
-using Interview.Simulation.Kernel;
 using Interview.Simulation.Kernel.Runs;
-using Interview.Simulation.Programs;
+using Interview.Simulation.Races;
 
 namespace Interview.Simulation.Scenarios.DuplicateDelivery;
 
@@ -19,7 +16,6 @@ internal sealed class DuplicateDeliveryScenario : IPlayableScenario, IHasDisplay
     internal const string InsertFirst = "insert-first";
     internal const string External = "external-effect";
 
-    private const int Trials = 5_000;
     private static readonly ImmutableArray<string> CrashPoints =
         ["none", "after-step-1", "after-step-2", "after-step-3"];
 
@@ -27,7 +23,7 @@ internal sealed class DuplicateDeliveryScenario : IPlayableScenario, IHasDisplay
     public string Id => "duplicate-delivery";
 
     /// <inheritdoc/>
-    public int Version => 1;
+    public int Version => 2;
 
     /// <inheritdoc/>
     public string Title => "The same message arrives twice. Is a check enough?";
@@ -84,17 +80,7 @@ internal sealed class DuplicateDeliveryScenario : IPlayableScenario, IHasDisplay
     /// <inheritdoc/>
     public ImmutableArray<FactDefinition> Facts { get; } =
     [
-        new(
-            "schedules", "Interleavings", "How many ways two concurrent deliveries can interleave.",
-            string.Empty),
-        new("twice", "Twice", "How many interleavings apply the effect twice.", string.Empty),
-        new("once", "Once", "How many interleavings apply the effect once.", string.Empty),
-        new("never", "Never", "How many interleavings never apply the effect.", string.Empty),
-        new(
-            "twice-share",
-            "Share of duplicates",
-            "The share of interleavings that apply the effect twice.",
-            string.Empty),
+        new("most-effects", "Most effects", "The most times that the effect can be applied.", "times"),
         new(
             "effects-in-sequence", "Effects in sequence",
             "How many times the effect is applied when the second delivery starts after the first finishes or crashes.",
@@ -103,12 +89,18 @@ internal sealed class DuplicateDeliveryScenario : IPlayableScenario, IHasDisplay
             "after-crash", "After the crash",
             "Whether the effect ends up duplicated, lost, or applied once after the redelivery.",
             string.Empty),
+        new(
+            "applied-by", "Applied by",
+            "Which delivery applies the effect if they run in sequence: the first, the second, both, or neither.",
+            string.Empty),
+        new("schedules", "Orders", "In how many orders the two workers can send their steps.", string.Empty),
+        new("twice", "Orders with a duplicate", "How many orders apply the effect twice.", string.Empty),
     ];
 
     /// <inheritdoc/>
     public ImmutableArray<Prediction> Predictions { get; } =
     [
-        new("How many interleavings of two concurrent deliveries apply the effect twice?", "twice", []),
+        new("How many times can the effect be applied, at most?", "most-effects", []),
         new(
             "The second delivery starts after the first finishes or crashes. What happens to the effect?",
             "after-crash",
@@ -116,112 +108,42 @@ internal sealed class DuplicateDeliveryScenario : IPlayableScenario, IHasDisplay
     ];
 
     /// <inheritdoc/>
-    /// <remarks>
-    /// The two deliveries run concurrently, unless the settings specify a crash or sequential delivery. Then they run
-    /// one at a time, and the crashing delivery may be first or second.
-    /// </remarks>
-    public IModel Model(Settings settings)
-    {
-        var program = ProgramOf(settings);
-        var system = AreConcurrent(settings) ? program.Concurrent() : program.OneByOne(CrashOf(settings));
-        return system.ToModel("exactly-once");
-    }
+    public IModel Model(Settings settings) => new DeliveryProgram(settings).ToModel();
 
     IEnumerable<(string Code, string Text)> IHasDisplayNames.DisplayNames =>
     [
-        ("effect", "refunds"),
-        ("mark", "done"),
-        ("read mark -> seen", "checks the done list"),
-        ("require seen = 0", ""),
-        ("update effect = effect + 1", "makes the refund"),
-        ("count effect", "asks the provider for the refund"),
-        ("count effect once", "asks the provider for the refund with an idempotency key"),
-        ("write mark = 1", "marks the message as done"),
-        ("update mark = 1 when mark = 0", "marks the message as done if it's new"),
-        ("lock turn", "gets the message"),
-        ("unlock turn", "acknowledges the message"),
+        ("read processed -> found", "checks for the mark"),
+        ("require found = 0", ""),
+        ("update refunds = refunds + 1", "applies the effect"),
+        ("count refunds", "calls the provider"),
+        ("count refunds once", "calls the provider with an idempotency key"),
+        ("insert processed or continue", "marks the message as processed"),
+        ("insert processed", "marks the message as processed if it's new"),
+        ("after A", ""),
     ];
 
     /// <inheritdoc/>
     public ScenarioRun Run(Settings settings, ulong seed)
     {
-        var program = ProgramOf(settings);
-        var space = ScheduleSpace.Of(program.Concurrent());
-        var sequence = program.InSequence(CrashOf(settings));
-        var effects = DeliveryProgram.Effects(sequence.Last);
-        var builder = new RunBuilder(this, settings, seed);
-        AddFacts(builder, space, program.Steps, seed);
-        builder
-            .Fact("effects-in-sequence", new WholeValue((int)effects))
-            .Fact("after-crash", new WordValue(effects switch { 0 => "lost", 1 => "once", _ => "duplicate" }));
-        if (AreConcurrent(settings))
+        var program = new DeliveryProgram(settings);
+        var firstDelivery = program.RunFirstClient();
+        var sequence = firstDelivery.Finish();
+        var effects = (int)program.CountEffects(sequence.Last);
+        var appliedBy = (program.CountEffects(firstDelivery.Last), effects) switch
         {
-            var run = space.ShortestWrong() is { } wrong
-                ? ProgramRun.Of(space.System, wrong.Turns)
-                : ProgramRun.InTurn(space.System);
-            return builder
-                .Verdict("exactly-once", space.Wrong.IsZero, Explain(space))
-                .Build(run.Trace, run.Choices);
-        }
-
-        return builder
-            .Verdict(
-                "exactly-once",
-                effects == 1,
-                $"With the second delivery after the first, the effect is {DescribeEffects((int)effects)}.")
-            .Build(sequence.Trace);
+            (_, 0) => "neither",
+            (_, 2) => "both",
+            (0, _) => "second",
+            _ => "first",
+        };
+        return new RaceRunBuilder(this, settings, seed, program)
+            .Highest("most-effects", program.CountEffects)
+            .Fact("effects-in-sequence", new WholeValue(effects), sequence)
+            .Fact("after-crash", new WordValue(effects switch { 0 => "lost", 1 => "once", _ => "duplicate" }), sequence)
+            .Fact("applied-by", new WordValue(appliedBy), sequence)
+            .Count("schedules", _ => true)
+            .Count("twice", state => program.CountEffects(state) == 2)
+            .CheckInvariants()
+            .Build();
     }
-
-    private static DeliveryProgram ProgramOf(Settings settings) =>
-        new(settings.Text(Consumer), settings.IsOn(Key));
-
-    private static bool AreConcurrent(Settings settings) =>
-        CrashOf(settings) is null && settings.Text(Deliveries) == Concurrent;
-
-    /// <summary>Returns the number of steps after which the first delivery crashes, or null if it doesn't.</summary>
-    private static int? CrashOf(Settings settings)
-    {
-        var step = CrashPoints.IndexOf(settings.Text(CrashPoint));
-        return step > 0 ? step : null;
-    }
-
-    private static void AddFacts(RunBuilder builder, ScheduleSpace space, int steps, ulong seed)
-    {
-        var twice = CountSchedules(space, effects: 2);
-        var once = CountSchedules(space, effects: 1);
-        var never = CountSchedules(space, effects: 0);
-        var share = Fraction.Of(twice, space.Total);
-        builder
-            .Fact("schedules", new WholeValue((int)space.Total), Interleavings.Count(2, steps).Steps)
-            .Fact("twice", new WholeValue((int)twice), ExplainCount(2, twice))
-            .Fact("once", new WholeValue((int)once), ExplainCount(1, once))
-            .Fact("never", new WholeValue((int)never), ExplainCount(0, never))
-            .Fact(
-                "twice-share",
-                new FractionValue(share),
-                [new FormulaStep(
-                    "Interleavings that apply it twice, divided by all interleavings.",
-                    $"{twice} / {space.Total} = {share}")],
-                space.Sample(Trials, new Xoshiro256(seed), state => DeliveryProgram.Effects(state) == 2));
-    }
-
-    private static BigInteger CountSchedules(ScheduleSpace space, int effects) =>
-        space.CountWhere(state => DeliveryProgram.Effects(state) == effects);
-
-    private static FormulaStep ExplainCount(int times, BigInteger count) => new(
-        "Every interleaving is counted.",
-        string.Create(CultureInfo.InvariantCulture, $"#(effect = {times}) = {count}"));
-
-    private static string DescribeEffects(int times) => times switch
-    {
-        0 => "not applied",
-        1 => "applied once",
-        2 => "applied twice",
-        _ => $"applied {times} times",
-    };
-
-    private static string Explain(ScheduleSpace space) => space.Wrong.IsZero
-        ? $"All {space.Total} interleavings apply the effect once."
-        : $"{space.Wrong} of {space.Total} interleavings apply it twice: both checks pass before either worker marks "
-            + "it as done.";
 }

@@ -1,105 +1,83 @@
 using Interview.Simulation.Programs;
+using Interview.Simulation.Races;
 
 namespace Interview.Simulation.Scenarios.LastItem;
 
 /// <summary>Buyers that each want one item of a small stock.</summary>
 /// <remarks>
-/// A buyer checks that qty >= 1 and sets qty = qty - 1, and sold counts these decrements. In the variants with a lost
-/// reply, buyer A doesn't learn that its first attempt succeeded, and sends the same order again.
+/// With a lost reply, buyer A doesn't learn that its first attempt succeeded, and sends the same order again. Taken
+/// then counts A's items, and Confirmed says whether its retry succeeded.
 /// </remarks>
-public static class LastItemProgram
+public sealed class LastItemProgram(Settings settings) : RaceProgram
 {
-    private const string Guarded = "update qty = qty - 1 when qty >= 1; update sold = sold + 1";
+    public string Table { get; init; } = "tickets";
 
-    // The positions of the shared variables, in the order in which Build declares them.
-    private const int SoldIndex = 1;
-    private const int FirstIndex = 2;
-    private const int KeyIndex = 3;
+    public string TakeLabel { get; init; } = "Buys one";
 
-    internal static ProgramSystem Build(Settings settings)
-    {
-        var stock = settings.Whole(LastItemScenario.Stock);
-        var style = settings.Text(LastItemScenario.Style);
-        var program = ProgramText.Parse(
-            FormattableString.Invariant($"shared qty = {stock}\nshared sold = 0\nshared first = 0\nshared key = 0\n")
-            + "promise qty >= 0 and first <= 1",
-            settings.Whole(LastItemScenario.Buyers),
-            buyer => GetLevel(settings) is { } level
-                ? $"begin {level}; {Steps(style, isFirst: buyer == 0)}; commit"
-                : Steps(style, isFirst: buyer == 0));
-        return new ProgramSystem(program, broken: state => DescribeViolation(state, stock))
-        {
-            Replies = happened => Reply(style, happened),
-            AlsoKeeps = state => !IsWronglyRejected(state),
-        };
-    }
+    /// <summary>What a buyer is told if nothing is left, in lowercase.</summary>
+    public string Refusal { get; init; } = "sold out";
 
-    /// <summary>Returns the level of a transaction around all of a buyer's steps, or null if there's none.</summary>
-    public static string? GetLevel(Settings settings) => settings.Text(LastItemScenario.Style) switch
+    public string RefusalLabel { get; init; } = "Sold out";
+
+    public override int ClientCount => settings.Whole(LastItemScenario.Buyers);
+
+    /// <summary>The level of a transaction around all of a buyer's steps, or null if there's none.</summary>
+    public string? Level => Style switch
     {
         LastItemScenario.LostReply or LastItemScenario.LostReplyWithKey => null,
         LastItemScenario.ForUpdate => IsolationSetting.GetLevel(settings) ?? "read-committed",
         _ => IsolationSetting.GetLevel(settings),
     };
 
-    internal static long Sold(ProgramState state) => state.Values[SoldIndex];
+    internal override IReadOnlyList<RaceInvariant> Invariants =>
+    [
+        new("not-oversold", state => GetStock(state) >= 0, "more items are sold than were in stock"),
+        new("one-per-order", state => System.ValueOf(state, "Taken") <= 1, "one order takes two items"),
+        new("told-right", state => !IsWronglyRejected(state), "buyer A has an item, but is told that it's sold out"),
+    ];
 
-    /// <summary>Returns how many times buyer A's single order was fulfilled.</summary>
-    internal static long First(ProgramState state) => state.Values[FirstIndex];
+    private protected override string Declarations => $"""
+        shared qty = {settings.Text(LastItemScenario.Stock)} in {Table}
+        {(Style == LastItemScenario.LostReplyWithKey ? "marker processed" : "")}
+        counter Taken hidden
+        counter Confirmed hidden
+        promise qty >= 0 and Taken <= 1{(Style == LastItemScenario.LostReply ? " and Taken = Confirmed" : "")}
+        noun timing
+        """;
 
-    /// <summary>Determines whether buyer A got an item, but its retry was told that the item is sold out.</summary>
-    internal static bool IsWronglyRejected(ProgramState state) =>
-        First(state) == 1 && state.Threads[0].End == ThreadEnd.NoRow && !HasIdempotencyKey(state);
+    private string Style => settings.Text(LastItemScenario.Style);
 
-    private static bool HasIdempotencyKey(ProgramState state) => state.Values[KeyIndex] != 0;
+    internal long GetStock(ProgramState state) => System.ValueOf(state, "qty");
 
-    private static string Steps(string style, bool isFirst)
+    internal long CountSold(ProgramState state) => settings.Whole(LastItemScenario.Stock) - GetStock(state);
+
+    internal override long MeasureDamage(ProgramState state) => CountSold(state) + System.ValueOf(state, "Taken");
+
+    private protected override IEnumerable<string> ListSteps(int client)
     {
-        // Only the items that buyer A takes are counted separately.
-        var countForA = isFirst ? "; update first = first + 1" : string.Empty;
-        return style switch
+        var begin = Level is null ? "" : $"begin {Level}; ";
+        var commit = Level is null ? "" : "\ncommit";
+        var check = $"\"Sees {{seen}} left\"; require seen >= 1 else \"{RefusalLabel}\"";
+        var decrement = $"update qty = qty - 1 \"{TakeLabel}\"{commit}";
+        var guarded = $"update qty = qty - 1 when qty >= 1 \"{TakeLabel}\" else \"0 rows: {Refusal}\"";
+        var keyed = "begin read-committed; *insert processed \"\" else \"Known key: rolls back, and confirms\"; "
+            + $"{guarded}; commit \"\"; count Taken";
+        const string LosesReply = "skip \"The reply is lost, so it retries\"";
+        return Style switch
         {
-            LastItemScenario.Guard => $"{Guarded}{countForA}\nskip",
-            LastItemScenario.ForUpdate =>
-                "read qty -> q for update; require q >= 1\n"
-                + $"update qty = qty - 1; update sold = sold + 1{countForA}",
-            LastItemScenario.LostReply when isFirst => $"{Guarded}{countForA}\n{Guarded}{countForA}",
-            LastItemScenario.LostReplyWithKey when isFirst =>
-                "begin read-committed; update key = 1 when key = 0; update qty = qty - 1 when qty >= 1; "
-                + $"update sold = sold + 1{countForA}; commit\nupdate key = 1 when key = 0; {Guarded}{countForA}",
-            LastItemScenario.LostReply or LastItemScenario.LostReplyWithKey => $"{Guarded}\nskip",
-            _ => $"read qty -> q; require q >= 1\nupdate qty = qty - 1; update sold = sold + 1{countForA}",
+            LastItemScenario.CheckFirst => [$"{begin}read qty -> seen {check}", decrement],
+            LastItemScenario.ForUpdate => [$"{begin}*read qty -> seen for update {check}", decrement],
+            LastItemScenario.Guard => [$"{begin}*{guarded}{commit}"],
+
+            // In the remaining styles, only the first client loses its reply and retries.
+            _ when client > 0 => [guarded],
+            LastItemScenario.LostReply =>
+                [$"{guarded}; count Taken; {LosesReply}", $"{guarded}; count Taken; count Confirmed"],
+            _ => [$"{keyed}; {LosesReply}", keyed],
         };
     }
 
-    private static ThreadReply? Reply(string style, Happening happened)
-    {
-        var isFirst = happened.Thread == 0;
-        var end = happened.After.Threads[happened.Thread].End;
-        return (style, happened.Step, end) switch
-        {
-            (LastItemScenario.LostReply or LastItemScenario.LostReplyWithKey, 0, ThreadEnd.None) when isFirst =>
-                new("The reply to A is lost: A can't tell whether it has an item.", IsLost: true),
-            (LastItemScenario.LostReplyWithKey, 1, ThreadEnd.NoRow) when isFirst =>
-                new("A learns that this order has been served: it has its item."),
-            (_, _, ThreadEnd.NoRow or ThreadEnd.CheckFailed) =>
-                new($"{(char)('A' + happened.Thread)} is told that it's sold out."),
-            _ => null,
-        };
-    }
-
-    private static string DescribeViolation(ProgramState state, int stock)
-    {
-        if (Sold(state) > stock)
-        {
-            return FormattableString.Invariant($"{Sold(state)} items are sold, and the stock was {stock}.");
-        }
-
-        if (First(state) > 1)
-        {
-            return FormattableString.Invariant($"Buyer A has ordered 1 item, and has {First(state)}.");
-        }
-
-        return "Buyer A has its item, and is told that it's sold out.";
-    }
+    private bool IsWronglyRejected(ProgramState state) => Style == LastItemScenario.LostReply
+        && System.ValueOf(state, "Taken") == 1
+        && System.ValueOf(state, "Confirmed") == 0;
 }

@@ -1,59 +1,56 @@
 using Interview.Simulation.Programs;
+using Interview.Simulation.Races;
 
 namespace Interview.Simulation.Scenarios.LostUpdate;
 
 /// <summary>Clients that each add 1 to a counter, in one of several ways.</summary>
-/// <remarks>
-/// H. Berenson et al., "A Critique of ANSI SQL Isolation Levels", SIGMOD 1995, section 4.1 (P4). Every write style has
-/// the same number of steps, so that all have the same schedules.
-/// </remarks>
-public static class LostUpdateProgram
+/// <remarks>H. Berenson et al., "A Critique of ANSI SQL Isolation Levels", SIGMOD 1995, section 4.1 (P4).</remarks>
+public sealed class LostUpdateProgram(Settings settings) : RaceProgram
 {
-    internal const string Counter = "x";
-    internal const string Acknowledged = "acknowledged";
+    public string Column { get; init; } = "counter";
 
-    private const string Store = "write x = v + 1";
-    private const string Done = "count acknowledged";
+    public override int ClientCount => settings.Whole(LostUpdateScenario.Clients);
 
-    internal static ProgramSystem Build(Settings settings)
+    internal override IReadOnlyList<RaceInvariant> Invariants =>
+        [new("value-is-acknowledged", state => CountLost(state) == 0, "an acknowledged increment is lost")];
+
+    private protected override string Declarations => $"""
+        shared {Column} = 0 in totals
+        counter Saved hidden
+        promise {Column} = Saved
+        """;
+
+    /// <summary>Each client's isolation level, or null if it has no transaction.</summary>
+    private string? Level => IsolationSetting.GetLevel(settings) ?? settings.Text(LostUpdateScenario.Style) switch
     {
-        var level = GetLevel(settings);
-        var onConflict = level is null ? "retry" : "stop";
-        var (first, middle, last) = Steps(settings.Text(LostUpdateScenario.Style), onConflict);
-        var steps = settings.Whole(LostUpdateScenario.Steps) == 2 ? $"{first}\n{last}" : $"{first}\n{middle}\n{last}";
-        var body = level is null ? $"{steps}; {Done}" : $"begin {level}; {steps}; commit; {Done}";
-        var program = ProgramText.Parse(
-            $"shared {Counter} = 0\ncounter {Acknowledged}\npromise {Counter} = {Acknowledged}",
-            settings.Whole(LostUpdateScenario.Clients),
-            _ => body);
-        return new ProgramSystem(program, broken: DescribeViolation)
-        {
-            DescribeStatement = executed => executed.Statement is Count ? "reports success" : null,
-        };
-    }
-
-    /// <summary>Returns each client's isolation level, or null if it has no transaction.</summary>
-    public static string? GetLevel(Settings settings) =>
-        IsolationSetting.GetLevel(settings) ?? settings.Text(LostUpdateScenario.Style) switch
-        {
-            LostUpdateScenario.RowLock => "read-committed",
-            LostUpdateScenario.PostgreSql => "snapshot",
-            LostUpdateScenario.MySql => "mysql-repeatable-read",
-            _ => null,
-        };
-
-    /// <summary>Returns the number of acknowledged increments missing from the final counter.</summary>
-    internal static long Lost(ProgramState state) => state.Counters[0] - state.Values[0];
-
-    private static string DescribeViolation(ProgramState state) => FormattableString.Invariant(
-        $"{state.Counters[0]} increments were acknowledged and the counter is {state.Values[0]}: {Lost(state)} lost.");
-
-    private static (string First, string Middle, string Last) Steps(string style, string onConflict) => style switch
-    {
-        LostUpdateScenario.Atomic => ("skip", "skip", "update x = x + 1"),
-        LostUpdateScenario.CompareAndSet =>
-            ("read x -> v", "compute w = v + 1", $"compare-and-set x from v to v + 1 or {onConflict}"),
-        LostUpdateScenario.RowLock => ("read x -> v for update", "compute w = v + 1", Store),
-        _ => ("read x -> v", "compute w = v + 1", Store),
+        LostUpdateScenario.RowLock => "read-committed",
+        LostUpdateScenario.PostgreSql => "snapshot",
+        LostUpdateScenario.MySql => "mysql-repeatable-read",
+        _ => null,
     };
+
+    internal long GetCounter(ProgramState state) => System.ValueOf(state, Column);
+
+    /// <summary>Returns the number of acknowledged increments that are missing from the counter.</summary>
+    internal long CountLost(ProgramState state) => System.ValueOf(state, "Saved") - GetCounter(state);
+
+    internal override long MeasureDamage(ProgramState state) => CountLost(state);
+
+    private protected override IEnumerable<string> ListSteps(int client)
+    {
+        var begin = Level is null ? "" : $"begin {Level}; ";
+        var end = Level is null ? "; count Saved" : "\ncommit; count Saved";
+        var read = $"{begin}read {Column} -> v";
+        var write = $"write {Column} = v + 1 \"Writes {{v}} + 1\"";
+        var onLoss = Level is null ? "retry" : "stop";
+        var (first, last) = settings.Text(LostUpdateScenario.Style) switch
+        {
+            LostUpdateScenario.Atomic => ("", $"{begin}*update {Column} = {Column} + 1 \"Adds 1\""),
+            LostUpdateScenario.CompareAndSet => (read, $"*compare-and-set {Column} from v to v + 1 or {onLoss}"),
+            LostUpdateScenario.RowLock => ($"{begin}*read {Column} -> v for update", write),
+            _ => (read, write),
+        };
+        var compute = first.Length == 0 ? "" : "compute next = v + 1";
+        return settings.Whole(LostUpdateScenario.Steps) == 2 ? [first, last + end] : [first, compute, last + end];
+    }
 }

@@ -1,8 +1,7 @@
 using System.Collections.Immutable;
-using Interview.Simulation.Formulas;
 using Interview.Simulation.Kernel;
 using Interview.Simulation.Kernel.Runs;
-using Interview.Simulation.Programs;
+using Interview.Simulation.Races;
 
 namespace Interview.Simulation.Scenarios.LostUpdate;
 
@@ -26,7 +25,7 @@ internal sealed class LostUpdateScenario : IPlayableScenario, IHasDisplayNames
     public string Id => "lost-update";
 
     /// <inheritdoc/>
-    public int Version => 1;
+    public int Version => 2;
 
     /// <inheritdoc/>
     public string Title => "The lost update";
@@ -46,7 +45,7 @@ internal sealed class LostUpdateScenario : IPlayableScenario, IHasDisplayNames
         },
         new OneOf(
             View, "View",
-            "Which failing interleaving to show.",
+            "Which failing order to show.",
             ["one-schedule", All]),
         IsolationSetting.Parameter,
     ];
@@ -85,95 +84,72 @@ internal sealed class LostUpdateScenario : IPlayableScenario, IHasDisplayNames
     /// <inheritdoc/>
     public ImmutableArray<FactDefinition> Facts { get; } =
     [
-        new("schedules", "Interleavings", "How many ways the clients' steps can interleave.", string.Empty),
-        new("right", "Correct interleavings", "How many interleavings end with the correct value.", string.Empty),
-        new(
-            "wrong",
-            "Interleavings that lose an update",
-            "How many interleavings lose an acknowledged increment.",
-            string.Empty),
-        new(
-            "right-share",
-            "Share of correct interleavings",
-            "The share of interleavings that end with the correct value.",
-            string.Empty),
-        new("mean", "Mean final value", "The mean of the final value over all interleavings.", string.Empty),
-        new("final-1", "Interleavings that end at 1", "How many interleavings end with the value 1.", string.Empty),
-        new("final-2", "Interleavings that end at 2", "How many interleavings end with the value 2.", string.Empty),
-        new("final-3", "Interleavings that end at 3", "How many interleavings end with the value 3.", string.Empty),
-        new("final-4", "Interleavings that end at 4", "How many interleavings end with the value 4.", string.Empty),
-        new(
-            "refused",
-            "Interleavings with an abort",
-            "How many interleavings make a client start its transaction over.",
-            string.Empty),
-        new(
-            "most-lost",
-            "Worst-case loss",
-            "The most acknowledged increments that an interleaving loses.",
-            "increments"),
-        new("decided-after", "Decided after", "The fewest steps after which an update is sure to be lost.", "steps"),
+        new("lowest", "Lowest final value", "The lowest value that the counter can end at.", string.Empty),
+        new("highest", "Highest final value", "The highest value that the counter can end at.", string.Empty),
+        new("most-lost", "Worst-case loss", "The most acknowledged increments that can be lost.", "increments"),
+        new("most-aborted", "Most clients rejected", "The most clients that can have to start over.", "clients"),
+        new("schedules", "Orders", "In how many orders the clients can send their steps.", string.Empty),
+        new("right", "Orders that lose no update", "How many orders keep every acknowledged increment.", string.Empty),
+        new("wrong", "Orders that lose an update", "How many orders lose an acknowledged increment.", string.Empty),
+        new("refused", "Orders that need a retry", "How many orders make a client start over.", string.Empty),
     ];
 
     /// <inheritdoc/>
     public ImmutableArray<Prediction> Predictions { get; } =
     [
-        new("How many interleavings end with the correct value?", "right", []),
-        new("How many interleavings of the steps are there?", "schedules", []),
-        new("How many increments can be lost in one interleaving, at most?", "most-lost", []),
+        new("What's the lowest value that the counter can end at?", "lowest", []),
+        new("How many increments can be lost, at most?", "most-lost", []),
     ];
 
     /// <inheritdoc/>
-    public IModel Model(Settings settings) => LostUpdateProgram.Build(settings).ToModel("value-is-acknowledged");
+    public IModel Model(Settings settings) => new LostUpdateProgram(settings).ToModel();
 
     IEnumerable<(string Code, string Text)> IHasDisplayNames.DisplayNames =>
     [
-        ("x", "counter"),
-        ("v", "copy"),
-        ("acknowledged", "saved"),
-        ("read x -> v", "reads the counter"),
-        ("read x -> v for update", "locks and reads the counter"),
-        ("write x = v + 1", "writes its copy plus 1"),
-        ("update x = x + 1", "adds 1 in one statement"),
-        ("compute w = v + 1", "adds 1 to its copy"),
-        ("compare-and-set x from v to v + 1 or retry", "writes its copy plus 1 if the counter is unchanged"),
-        ("count acknowledged", ""),
+        ("read counter -> v", "reads the counter"),
+        ("read counter -> v for update", "locks and reads the counter"),
+        ("write counter = v + 1", "writes its copy plus 1"),
+        ("update counter = counter + 1", "adds 1 in one statement"),
+        ("compute next = v + 1", "adds 1 to its copy"),
+        ("compare-and-set counter from v to v + 1 or retry", "writes its copy plus 1 if the counter is unchanged"),
+        ("count Saved", ""),
     ];
 
     /// <inheritdoc/>
     public ScenarioRun Run(Settings settings, ulong seed)
     {
-        var system = LostUpdateProgram.Build(settings);
-        var space = ScheduleSpace.Of(system);
-        var random = new Xoshiro256(seed);
-        var builder = new RunBuilder(this, settings, seed);
-        LostUpdateFacts.AddFacts(builder, space, settings, random);
-        var first = space.ShortestWrong();
-        builder.Verdict("value-is-acknowledged", first is null, Explain(space, first));
-        var run = CreateExampleRun(space, first, settings, random);
-        return builder.Build(run.Trace, run.Choices);
-    }
-
-    private static ProgramRun CreateExampleRun(
-        ScheduleSpace space, WrongSchedule? first, Settings settings, Xoshiro256 random)
-    {
-        if (first is null)
+        var program = new LostUpdateProgram(settings);
+        var builder = new RaceRunBuilder(this, settings, seed, program)
+            .Lowest("lowest", program.GetCounter)
+            .Highest("highest", program.GetCounter)
+            .Highest("most-lost", program.CountLost)
+            .Highest("most-aborted", state => Race.ListRejected(state).Count())
+            .Count("schedules", _ => true)
+            .Count("right", state => program.CountLost(state) == 0)
+            .Count("wrong", state => program.CountLost(state) > 0)
+            .Count("refused", state => Race.ListRejected(state).Any())
+            .CheckInvariants();
+        var run = builder.Build();
+        if (settings.Text(View) == All && !run.Verdicts[0].Holds)
         {
-            return ProgramRun.InTurn(space.System);
+            return builder.Build(DrawFailingOrder(program, new Xoshiro256(seed)));
         }
 
-        var turns = settings.Text(View) == All ? space.Draw(random) : first.Turns;
-        return ProgramRun.Of(space.System, turns);
+        return run;
     }
 
-    private static string Explain(ScheduleSpace space, WrongSchedule? first)
+    /// <summary>Shuffles the clients' turns until an update is lost, which most orders do if any does.</summary>
+    private static Sequence<int> DrawFailingOrder(LostUpdateProgram program, Xoshiro256 random)
     {
-        if (first is null)
+        int[] turns = [.. RaceRun.Start(program.System, []).Finish().Order];
+        while (true)
         {
-            return $"All {ProseNumber.Of((long)space.Total)} interleavings end with the value that was acknowledged.";
+            random.Shuffle<int>(turns);
+            var run = RaceRun.Start(program.System, turns).Finish();
+            if (program.CountLost(run.Last) > 0)
+            {
+                return run.Order;
+            }
         }
-
-        return $"{ProseNumber.Of((long)space.Wrong)} of {ProseNumber.Of((long)space.Total)} interleavings lose an "
-            + $"acknowledged increment; the first of them is {ScheduleText.Print(space.System.Program, first.Turns)}.";
     }
 }

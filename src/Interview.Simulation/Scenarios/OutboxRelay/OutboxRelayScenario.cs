@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using Interview.Simulation.Formulas;
 using Interview.Simulation.Kernel.Runs;
+using Interview.Simulation.Races;
 
 namespace Interview.Simulation.Scenarios.OutboxRelay;
 
@@ -18,13 +18,6 @@ internal sealed class OutboxRelayScenario : IPlayableScenario
     internal const string Horizon = "horizon";
     internal const string Log = "log";
 
-    internal const string Orders = "orders";
-    internal const string WrongOrders = "wrong-orders";
-    internal const string CommitOrders = "commit-orders";
-    internal const string Skipped = "skipped";
-    internal const string HeldBack = "held-back";
-    internal const string Messages = "messages";
-
     internal const string InOrder = "in-order";
     internal const string NothingSkipped = "nothing-skipped";
 
@@ -32,7 +25,7 @@ internal sealed class OutboxRelayScenario : IPlayableScenario
     public string Id => "outbox-relay";
 
     /// <inheritdoc/>
-    public int Version => 1;
+    public int Version => 2;
 
     /// <inheritdoc/>
     public string Title => "In what order do outbox events arrive?";
@@ -89,83 +82,36 @@ internal sealed class OutboxRelayScenario : IPlayableScenario
     /// <inheritdoc/>
     public ImmutableArray<FactDefinition> Facts { get; } =
     [
-        new(Orders, "Relay interleavings", "How many ways the relays' steps can interleave.", "orders"),
-        new(
-            WrongOrders, "Events in the wrong order", "How many interleavings let an event overtake an earlier one.",
-            "orders"),
-        new(
-            CommitOrders, "Transaction interleavings",
-            "How many ways the transactions and the relay's first poll can interleave.", "orders"),
-        new(Skipped, "Event never published", "How many interleavings never publish an event.", "orders"),
-        new(
-            HeldBack, "Event left for later", "How many interleavings leave a committed event for the next poll.",
-            "orders"),
-        new(Messages, "Messages", "How many messages the broker gets for the payment's events.", "messages"),
+        new("most-late", "Most events out of order", "The most events that can arrive after a later one.", "events"),
+        new("most-skipped", "Most events skipped", "The most committed events that can go unpublished.", "events"),
+        new("messages", "Most messages", "The most messages that the broker can get, with duplicates.", "messages"),
+        new("orders", "Timings", "In how many orders the relays and transactions can send their steps.", string.Empty),
+        new("wrong-orders", "Timings that reorder", "How many timings let an event overtake another.", string.Empty),
+        new("skipped", "Timings that skip an event", "How many timings never publish an event.", string.Empty),
     ];
 
     /// <inheritdoc/>
     public ImmutableArray<Prediction> Predictions { get; } =
     [
-        new("In how many of the possible interleavings does an event overtake an earlier one?", WrongOrders, []),
-        new("In how many interleavings is an event never published?", Skipped, []),
+        new("How many events can arrive after a later one, at most?", "most-late", []),
+        new("How many events can go unpublished, at most?", "most-skipped", []),
     ];
 
     /// <inheritdoc/>
-    public IModel Model(Settings settings)
-    {
-        var relay = settings.Text(Relay);
-        if (relay is Shared or ByKey)
-        {
-            return new PublishingSystem(relay == Shared, settings.Whole(Relays), settings.IsOn(Crash)).ToModel();
-        }
-
-        return new PollingSystem(relay, settings.Whole(Transactions)).ToModel();
-    }
+    public IModel Model(Settings settings) => new OutboxRelayProgram(settings).ToModel();
 
     /// <inheritdoc/>
     public ScenarioRun Run(Settings settings, ulong seed)
     {
-        var relay = settings.Text(Relay);
-        var relays = settings.Whole(Relays);
-        var publishing = RelaySchedules.Count(relay, relays);
-        var commits = CommitSchedules.Count(relay, settings.Whole(Transactions));
-        var claimedByA = relay == Shared ? 1 : relays;
-        var duplicates = settings.IsOn(Crash) ? claimedByA : 0;
-        return new RunBuilder(this, settings, seed)
-            .Fact(Orders, new WholeValue(publishing.Orders), new FormulaStep(
-                "Each relay takes rows, then publishes them.", $"(2 x {relays})! / 2^{relays} = {publishing.Orders}"))
-            .Fact(WrongOrders, new WholeValue(publishing.Wrong))
-            .Fact(CommitOrders, new WholeValue(commits.Orders))
-            .Fact(Skipped, new WholeValue(commits.Skipped))
-            .Fact(HeldBack, new WholeValue(commits.HeldBack))
-            .Fact(Messages, new WholeValue(relays + duplicates), new FormulaStep(
-                "One per event, plus duplicates of those that relay A had claimed when it crashed.",
-                $"{relays} + {duplicates}"))
-            .Verdict(InOrder, publishing.Wrong == 0, Explain(publishing))
-            .Verdict(NothingSkipped, commits.Skipped == 0, Explain(commits))
-            .Build(OutboxRelayTrace.Build(settings));
-    }
-
-    private static string Explain(PublishedOrders publishing)
-    {
-        if (publishing.Wrong == 0)
-        {
-            return "One relay publishes all events for a payment, oldest first.";
-        }
-
-        return $"In {ProseNumber.Of(publishing.Wrong)} of {ProseNumber.Of(publishing.Orders)} interleavings, a relay "
-            + "overtakes another one with a later event.";
-    }
-
-    private static string Explain(CommittedOrders commits)
-    {
-        if (commits.Skipped == 0)
-        {
-            return $"In all {ProseNumber.Of(commits.Orders)} interleavings, the relay publishes each event that's "
-                + "committed.";
-        }
-
-        return $"In {ProseNumber.Of(commits.Skipped)} of {ProseNumber.Of(commits.Orders)} interleavings, an event is "
-            + "committed behind one that's been published.";
+        var program = new OutboxRelayProgram(settings);
+        return new RaceRunBuilder(this, settings, seed, program)
+            .Highest("most-late", program.CountLate)
+            .Highest("most-skipped", program.CountSkipped)
+            .Highest("messages", state => state.Events!.Published.Count)
+            .Count("orders", _ => true)
+            .Count("wrong-orders", state => program.CountLate(state) > 0)
+            .Count("skipped", state => program.CountSkipped(state) > 0)
+            .CheckInvariants()
+            .Build();
     }
 }

@@ -1,12 +1,12 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using Interview.Simulation.Kernel;
 using Interview.Simulation.Kernel.Runs;
+using Interview.Simulation.Races;
 
 namespace Interview.Simulation.Scenarios.RowLockReaders;
 
 /// <summary>A scenario in which one transaction locks a row while another reads or updates it.</summary>
-public sealed class RowLockReadersScenario : IPlayableScenario, IHasDisplayNames
+public sealed class RowLockReadersScenario : IPlayableScenario
 {
     internal const string Writer = "writer";
     internal const string Reader = "reader";
@@ -20,7 +20,7 @@ public sealed class RowLockReadersScenario : IPlayableScenario, IHasDisplayNames
     public string Id => "row-lock-readers";
 
     /// <inheritdoc/>
-    public int Version => 1;
+    public int Version => 2;
 
     /// <inheritdoc/>
     public string Title => "A row is locked. Can you still read it?";
@@ -84,48 +84,30 @@ public sealed class RowLockReadersScenario : IPlayableScenario, IHasDisplayNames
 
     /// <inheritdoc/>
     /// <remarks>Steps interleave in any order, so the model covers every start time for T2.</remarks>
-    public IModel Model(Settings settings)
-    {
-        var system = new RowLockTimes(settings).System;
-        return system.ToModel(
-            new("no-dirty-read", PropertyKind.Always, state => !RowLockTimes.SeesUncommitted(state)),
-            system.InTheEnd("no-lost-update", system.KeepsPromise));
-    }
-
-    IEnumerable<(string Code, string Text)> IHasDisplayNames.DisplayNames =>
-    [
-        ("x", "value"),
-        ("seen", "copy"),
-        ("added", ""),
-        ("read x -> seen", "reads the row"),
-        ("read x -> seen for update", "locks and reads the row"),
-        ("write x = seen + 10", "adds 10"),
-        ("update x = x + 1", "adds 1"),
-        ("update added = added + 1", ""),
-        ("update added = added + 10", ""),
-    ];
+    public IModel Model(Settings settings) => new RowLockProgram(settings).ToModel();
 
     /// <inheritdoc/>
     public ScenarioRun Run(Settings settings, ulong seed)
     {
-        var times = new RowLockTimes(settings);
+        var program = new RowLockProgram(settings);
+        var times = new RowLockTimes(program);
         var end = times.Start + times.WaitSeconds;
         var readReason = times.Seen is { } value
             ? Invariant($"T2 sees {value} at {end} s, and T1 commits at {times.Commit} s.")
             : "T2 is rejected and sees nothing.";
-        return new RunBuilder(this, settings, seed)
-            .Fact("waits", new WholeValue(times.WaitSeconds), WaitStep(times))
-            .Fact("ends-at", new WholeValue(end), new FormulaStep(
+        return new RaceRunBuilder(this, settings, seed, program)
+            .Fact("waits", new WholeValue(times.WaitSeconds), times.Run, WaitStep(times))
+            .Fact("ends-at", new WholeValue(end), times.Run, new FormulaStep(
                 "T2's start time plus its wait.", Invariant($"{times.Start} s + {times.WaitSeconds} s = {end} s")))
-            .Fact("outcome", new WordValue(DescribeOutcome(times)), OutcomeStep(times))
-            .Fact("value", times.Seen is { } seen ? new WholeValue((int)seen) : new WordValue("none"))
-            .Fact("final", new WholeValue((int)times.Run.Last.Values[0]))
+            .Fact("outcome", new WordValue(DescribeOutcome(times)), times.Run, OutcomeStep(times))
+            .Fact("value", times.Seen is { } seen ? new WholeValue((int)seen) : new WordValue("none"), times.Run)
+            .Fact("final", new WholeValue((int)times.Run.Last.Values[0]), times.Run)
             .Verdict("no-dirty-read", !times.IsDirty, readReason)
             .Verdict(
                 "no-lost-update",
                 !times.LosesUpdate,
                 Invariant($"In the end the row holds {times.Run.Last.Values[0]}, with every acknowledged change."))
-            .Build(times.Run.Trace, times.Run.Choices);
+            .Build(times.Run.Order);
     }
 
     private static string DescribeOutcome(RowLockTimes times) => times switch

@@ -1,13 +1,12 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using Interview.Simulation.Formulas;
 using Interview.Simulation.Kernel.Runs;
-using Interview.Simulation.Programs;
+using Interview.Simulation.Races;
 
 namespace Interview.Simulation.Scenarios.VersionCheck;
 
 /// <summary>A scenario on optimistic locking: writers update a row only if its version is unchanged.</summary>
-public sealed class VersionCheckScenario : IPlayableScenario, IHasDisplayNames
+internal sealed class VersionCheckScenario : IPlayableScenario, IHasDisplayNames
 {
     internal const string Writers = "writers";
     internal const string Arrival = "arrival";
@@ -17,17 +16,12 @@ public sealed class VersionCheckScenario : IPlayableScenario, IHasDisplayNames
     internal const string Lockstep = "lockstep";
     internal const string Blind = "blind";
     internal const string Unlimited = "unlimited";
-    public const int MaxScheduledWriters = 4;
-
-    // The indexes of the shared variable and the counter that BuildSystem declares.
-    private const int VersionVariable = 0;
-    private const int StoredCounter = 0;
 
     /// <inheritdoc/>
     public string Id => "version-check";
 
     /// <inheritdoc/>
-    public int Version => 2;
+    public int Version => 3;
 
     /// <inheritdoc/>
     public string Title => "Does optimistic locking save every change?";
@@ -90,78 +84,34 @@ public sealed class VersionCheckScenario : IPlayableScenario, IHasDisplayNames
     public ImmutableArray<Prediction> Predictions { get; } =
     [
         new("If the writers run in lockstep, how many write attempts do they make in total?", "attempts", []),
-        new("In how many interleavings does every writer succeed on its first attempt?", "all-succeed", []),
         new("If the writers run in lockstep, how many of them succeed?", "successes", []),
     ];
 
     /// <inheritdoc/>
-    /// <remarks>
-    /// Steps interleave in any order. Writers retry only if the settings let all of them succeed, so a lower retry
-    /// limit is modeled as no retries. The model has at most four writers, like the interleaving counts.
-    /// </remarks>
-    public IModel Model(Settings settings)
-    {
-        var rounds = new LockstepRounds(settings.Whole(Writers), RetriesOf(settings), settings.Text(Resend) != Blind);
-        var writers = Math.Min(rounds.Writers, MaxScheduledWriters);
-        var triesAgain = settings.Text(Arrival) == Lockstep && rounds.Successes == rounds.Writers;
-        var system = BuildSystem(writers, triesAgain);
-        return system.ToModel(
-            system.InTheEnd("based-on-newest", state => state.Values[VersionVariable] == state.Counters[StoredCounter]),
-            system.InTheEnd("all-stored", state => state.Counters[StoredCounter] == writers));
-    }
+    public IModel Model(Settings settings) => new VersionCheckProgram(settings).ToModel();
 
     IEnumerable<(string Code, string Text)> IHasDisplayNames.DisplayNames =>
     [
-        ("v", "seen"),
-        ("stored", "saved"),
         ("read version -> v", "reads the row and its version"),
         ("compare-and-set version from v to v + 1 or retry", "saves if the version is unchanged"),
         ("compare-and-set version from v to v + 1 or stop", "saves if the version is unchanged"),
-        ("count stored", ""),
+        ("count Saved", ""),
     ];
 
     /// <inheritdoc/>
     public ScenarioRun Run(Settings settings, ulong seed)
     {
-        var writers = settings.Whole(Writers);
-        var rounds = new LockstepRounds(writers, RetriesOf(settings), settings.Text(Resend) != Blind);
-        var space = writers <= MaxScheduledWriters ? ScheduleSpace.Of(BuildSystem(writers)) : null;
-        var isLockstep = settings.Text(Arrival) == Lockstep;
-        var builder = new RunBuilder(this, settings, seed);
-        VersionCheckFacts.AddFacts(builder, space, rounds, settings.Whole(Think));
-        builder
+        var program = new VersionCheckProgram(settings);
+        var rounds = new LockstepRounds(program.Writers, program.MaxRetries, ReadsAgain: !program.Resends);
+        var lockstep = RaceRun.Start(program.System, []).Finish();
+        var builder = new RaceRunBuilder(this, settings, seed, program);
+        VersionCheckFacts.AddFacts(builder, lockstep, rounds, settings.Whole(Think));
+        return builder
             .Verdict(
                 "based-on-newest", holds: true, "A write matches only the version that it read, so no change is lost.")
-            .Verdict(
-                "all-stored",
-                isLockstep && rounds.Successes == writers,
-                isLockstep ? ExplainRounds(rounds) : ExplainSchedules(space, writers));
-        if (isLockstep || space is null)
-        {
-            var attempts = isLockstep ? rounds : rounds with { Retries = 0, ReadsAgain = true };
-            return builder.Build(VersionCheckTrace.Build(attempts, settings.Whole(Think)));
-        }
-
-        var run = ProgramRun.Of(space.System, space.ShortestWrong()!.Turns);
-        return builder.Build(run.Trace, run.Choices);
+            .Verdict("all-stored", rounds.Successes == rounds.Writers, ExplainRounds(rounds))
+            .Build(lockstep.Order);
     }
-
-    internal static ProgramSystem BuildSystem(int writers, bool triesAgain = false) => new(
-        ProgramText.Parse(
-            FormattableString.Invariant(
-                $"shared version = 0\ncounter stored\npromise stored = {writers} and version = stored"),
-            writers,
-            _ => "read version -> v\n"
-                + $"compare-and-set version from v to v + 1 or {(triesAgain ? "retry" : "stop")}; count stored"),
-        broken: state => FormattableString.Invariant(
-            $"{state.Counters[0]} of {writers} writers saved their change; the others didn't try again."))
-    {
-        DescribeStatement = executed => executed.Statement is Count ? "reports success" : null,
-    };
-
-    private static int? RetriesOf(Settings settings) => settings.Text(Retries) == Unlimited
-        ? null
-        : int.Parse(settings.Text(Retries), CultureInfo.InvariantCulture);
 
     private static string ExplainRounds(LockstepRounds rounds)
     {
@@ -173,17 +123,5 @@ public sealed class VersionCheckScenario : IPlayableScenario, IHasDisplayNames
 
         return FormattableString.Invariant($"In lockstep 1 of {rounds.Writers} writers succeeds, in the first round; ")
             + "a version that is sent again never matches.";
-    }
-
-    private static string ExplainSchedules(ScheduleSpace? space, int writers)
-    {
-        if (space is null)
-        {
-            return FormattableString.Invariant($"Each of {writers} writers fails if another one's change is stored ")
-                + "between its read and its write, and none retries.";
-        }
-
-        return $"In {ProseNumber.Of((long)space.Wrong)} of {ProseNumber.Of((long)space.Total)} interleavings, some "
-            + "writer fails on its first attempt, and none retries.";
     }
 }

@@ -1,35 +1,60 @@
-using System.Globalization;
 using Interview.Simulation.Programs;
+using Interview.Simulation.Races;
 
 namespace Interview.Simulation.Scenarios.WriteSkew;
 
-/// <summary>Doctors who each count who is on call and leave if at least two are.</summary>
+/// <summary>Doctors who each count who is on call, and leave if at least two are.</summary>
 /// <remarks>
-/// H. Berenson et al., "A Critique of ANSI SQL Isolation Levels", SIGMOD 1995, section 4.2 (A5B). Each doctor takes two
-/// steps: count the rows, which fixes the snapshot, then write their own row and commit. If the commit were a separate
-/// step, two doctors would have 20 schedules, 18 of which violate the rule.
+/// H. Berenson et al., "A Critique of ANSI SQL Isolation Levels", SIGMOD 1995, section 4.2 (A5B). No one else writes a
+/// doctor's own row, so that write shares a step with the commit.
 /// </remarks>
-internal static class WriteSkewProgram
+public sealed class WriteSkewProgram(Settings settings) : RaceProgram
 {
-    public static ProgramSystem Build(Settings settings)
+    public string Table { get; init; } = "doctors";
+
+    public string Column { get; init; } = "on_call";
+
+    /// <summary>What a doctor is before leaving.</summary>
+    public string Before { get; init; } = "on call";
+
+    /// <summary>What a doctor is after leaving.</summary>
+    public string After { get; init; } = "off call";
+
+    public string SuccessLabel { get; init; } = "Goes home";
+
+    /// <summary>What a doctor who can't leave does, in lowercase.</summary>
+    public string Failure { get; init; } = "stays";
+
+    public string FailureLabel { get; init; } = "Stays";
+
+    public override int ClientCount => settings.Whole(WriteSkewScenario.Doctors);
+
+    internal override IReadOnlyList<RaceInvariant> Invariants =>
+        [new("one-on-call", state => CountOnCall(state) >= 1, "every doctor leaves")];
+
+    private protected override string Declarations => $"""
+        {string.Join('\n', Keys.Select(key => $"shared {key} = 1 in {Table}.{Column}"))}
+        {(Repair == WriteSkewScenario.CounterRow ? $"shared total = {ClientCount} in summary" : "")}
+        promise {string.Join(" + ", Keys)} >= 1
+        """;
+
+    private string Repair => settings.Text(WriteSkewScenario.Repair);
+
+    private IEnumerable<char> Keys => Enumerable.Range(0, ClientCount).Select(GetLetter);
+
+    internal long CountOnCall(ProgramState state) => Keys.Sum(key => System.ValueOf(state, $"{key}"));
+
+    private protected override IEnumerable<string> ListSteps(int client)
     {
-        var level = settings.Text(WriteSkewScenario.Level);
-        var repair = settings.Text(WriteSkewScenario.Repair);
-        var names = "abc"[..settings.Whole(WriteSkewScenario.Doctors)];
-        var locks = repair == WriteSkewScenario.LockRows ? " for update" : string.Empty;
-        var reads = string.Concat(names.Select(name => $"; read {name} -> {name}_seen{locks}"));
-        var seen = string.Join(" + ", names.Select(name => $"{name}_seen"));
-        var conflict = repair == WriteSkewScenario.CounterRow
-            ? "update on_call = on_call - 1 when on_call >= 2; "
-            : string.Empty;
-        var declarations = string.Concat(names.Select(name => $"shared {name} = 1\n"))
-            + string.Create(CultureInfo.InvariantCulture, $"shared on_call = {names.Length}\n")
-            + $"promise {string.Join(" + ", names.Select(name => $"{name}"))} >= 1";
-        var program = ProgramText.Parse(
-            declarations,
-            names.Length,
-            doctor => $"begin {level}{reads}\nrequire {seen} >= 2; {conflict}write {names[doctor]} = 0; commit");
-        return new ProgramSystem(
-            program, broken: _ => "No doctor is on call, although each saw a colleague who was.");
+        var sum = Repair == WriteSkewScenario.LockRows ? $"*sum {Table} -> seen for update" : $"sum {Table} -> seen";
+        yield return $"begin {settings.Text(WriteSkewScenario.Level)}; {sum} \"Sees {{seen}} {Before}\"; "
+            + $"require seen >= 2 else \"{FailureLabel}\"";
+        if (Repair == WriteSkewScenario.CounterRow)
+        {
+            yield return $"*update total = total - 1 when total >= 2 \"Lowers the count\" else \"0 rows: {Failure}\"";
+        }
+
+        var key = GetLetter(client);
+        yield return $"write {key} = 0 \"Sets {key} to {After}\"; commit \"{SuccessLabel}\"";
     }
 }

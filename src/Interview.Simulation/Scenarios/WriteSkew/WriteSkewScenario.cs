@@ -1,8 +1,6 @@
 using System.Collections.Immutable;
-using Interview.Simulation.Formulas;
-using Interview.Simulation.Kernel;
 using Interview.Simulation.Kernel.Runs;
-using Interview.Simulation.Programs;
+using Interview.Simulation.Races;
 
 namespace Interview.Simulation.Scenarios.WriteSkew;
 
@@ -17,14 +15,11 @@ internal sealed class WriteSkewScenario : IPlayableScenario, IHasDisplayNames
     internal const string LockRows = "lock-rows";
     internal const string CounterRow = "counter-row";
 
-    private const int Trials = 5_000;
-    private const int StepsPerDoctor = 2;
-
     /// <inheritdoc/>
     public string Id => "write-skew";
 
     /// <inheritdoc/>
-    public int Version => 1;
+    public int Version => 2;
 
     /// <inheritdoc/>
     public string Title => "Two doctors want the night off. Who stays?";
@@ -72,105 +67,45 @@ internal sealed class WriteSkewScenario : IPlayableScenario, IHasDisplayNames
     /// <inheritdoc/>
     public ImmutableArray<FactDefinition> Facts { get; } =
     [
-        new("schedules", "Interleavings", "How many ways the doctors' steps can interleave.", string.Empty),
-        new(
-            "violations",
-            "Interleavings with a violation",
-            "How many interleavings leave no doctor on call.",
-            string.Empty),
-        new(
-            "violation-share", "Share with a violation", "The share of interleavings that leave no doctor on call.",
-            string.Empty),
-        new(
-            "aborted",
-            "Interleavings with an abort",
-            "How many interleavings abort a transaction with error 40001.",
-            string.Empty),
-        new(
-            "waits",
-            "Interleavings with a wait",
-            "How many interleavings make a transaction wait for a row lock.",
-            string.Empty),
+        new("fewest-on-call", "Fewest on call", "The fewest doctors that can be left on call.", "doctors"),
+        new("most-aborted", "Most aborts", "The most transactions that can fail with error 40001.", "transactions"),
+        new("schedules", "Orders", "In how many orders the doctors can send their steps.", string.Empty),
+        new("violations", "Orders with write skew", "How many orders leave no doctor on call.", string.Empty),
+        new("aborted", "Orders with an abort", "How many orders abort a transaction with error 40001.", string.Empty),
     ];
 
     /// <inheritdoc/>
     public ImmutableArray<Prediction> Predictions { get; } =
     [
-        new("How many of the interleavings end with no doctor on call?", "violations", []),
-        new("How many interleavings abort a transaction with error 40001?", "aborted", []),
+        new("At worst, how many doctors are left on call?", "fewest-on-call", []),
+        new("How many transactions can fail with error 40001, at most?", "most-aborted", []),
     ];
 
     /// <inheritdoc/>
-    public IModel Model(Settings settings) => WriteSkewProgram.Build(settings).ToModel("one-on-call");
+    public IModel Model(Settings settings) => new WriteSkewProgram(settings).ToModel();
 
     IEnumerable<(string Code, string Text)> IHasDisplayNames.DisplayNames =>
     [
-        ("a", "row A"),
-        ("b", "row B"),
-        ("a_seen", "seen in A"),
-        ("b_seen", "seen in B"),
-        ("on_call", "on call"),
-        ("read a -> a_seen", "reads row A"),
-        ("read b -> b_seen", "reads row B"),
-        ("read a -> a_seen for update", "locks row A"),
-        ("read b -> b_seen for update", "locks row B"),
-        ("require a_seen + b_seen >= 2", "checks that it saw two doctors on call"),
-        ("write a = 0", "goes off call"),
-        ("write b = 0", "goes off call"),
-        ("update on_call = on_call - 1 when on_call >= 2", "lowers the shared count if two are on call"),
-        ("c", "row C"),
-        ("c_seen", "seen in C"),
-        ("read c -> c_seen", "reads row C"),
-        ("read c -> c_seen for update", "locks row C"),
-        ("require a_seen + b_seen + c_seen >= 2", "checks that it saw at least two doctors on call"),
-        ("write c = 0", "goes off call"),
+        ("sum doctors -> seen", "counts the doctors on call"),
+        ("sum doctors -> seen for update", "locks and counts the doctors on call"),
+        ("require seen >= 2", "checks that it saw at least two"),
+        ("update total = total - 1 when total >= 2", "lowers the shared count if two are on call"),
+        ("write A = 0", "goes off call"),
+        ("write B = 0", "goes off call"),
+        ("write C = 0", "goes off call"),
     ];
 
     /// <inheritdoc/>
     public ScenarioRun Run(Settings settings, ulong seed)
     {
-        var system = WriteSkewProgram.Build(settings);
-        var space = ScheduleSpace.Of(system);
-        var share = Fraction.Of(space.Wrong, space.Total);
-        var aborted = space.CountWhere(state => state.Threads.Any(thread => thread.End == ThreadEnd.Refused));
-        var run = space.ShortestWrong() is { } wrong
-            ? ProgramRun.Of(system, wrong.Turns)
-            : ProgramRun.InTurn(system);
-        return new RunBuilder(this, settings, seed)
-            .Fact(
-                "schedules",
-                new WholeValue((int)space.Total),
-                Interleavings.Count(settings.Whole(Doctors), StepsPerDoctor).Steps)
-            .Fact("violations", new WholeValue((int)space.Wrong), ExplainCount("on call = 0", $"{space.Wrong}"))
-            .Fact(
-                "violation-share",
-                new FractionValue(share),
-                [
-                    new FormulaStep(
-                        "The share of interleavings that leave no doctor on call.",
-                        $"{space.Wrong} / {space.Total} = {share}"),
-                ],
-                space.Sample(Trials, new Xoshiro256(seed), state => !system.KeepsPromise(state)))
-            .Fact("aborted", new WholeValue((int)aborted), ExplainCount("a refusal", $"{aborted}"))
-            .Fact("waits", new WholeValue((int)space.CountRunsWith(HappeningKind.Waits)))
-            .Verdict("one-on-call", space.Wrong.IsZero, ExplainVerdict(space, (long)aborted))
-            .Build(run.Trace, run.Choices);
+        var program = new WriteSkewProgram(settings);
+        return new RaceRunBuilder(this, settings, seed, program)
+            .Lowest("fewest-on-call", program.CountOnCall)
+            .Highest("most-aborted", state => Race.ListRejected(state).Count())
+            .Count("schedules", _ => true)
+            .Count("violations", state => program.CountOnCall(state) == 0)
+            .Count("aborted", state => Race.ListRejected(state).Any())
+            .CheckInvariants()
+            .Build();
     }
-
-    private static string ExplainVerdict(ScheduleSpace space, long aborted)
-    {
-        var total = ProseNumber.Of((long)space.Total);
-        if (space.Wrong.IsZero)
-        {
-            return $"In all {total} interleavings, a doctor stays; in {ProseNumber.Of(aborted)} of them, a "
-                + "transaction is aborted.";
-        }
-
-        return $"In {ProseNumber.Of((long)space.Wrong)} of {total} interleavings, every doctor leaves: each counted "
-            + "before the "
-            + "others left.";
-    }
-
-    private static FormulaStep ExplainCount(string what, string count) =>
-        new("Every interleaving is counted.", $"#({what}) = {count}");
 }

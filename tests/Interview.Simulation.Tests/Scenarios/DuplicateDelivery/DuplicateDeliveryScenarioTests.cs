@@ -7,19 +7,22 @@ public sealed class DuplicateDeliveryScenarioTests
     private static readonly DuplicateDeliveryScenario Scenario = new();
 
     [Theory]
-    [InlineData("check-effect-mark", 20, 18, 2)]
-    [InlineData("mark-then-effect", 20, 12, 8)]
-    [InlineData("insert-first", 6, 0, 6)]
-    [InlineData("external-effect", 20, 0, 20)]
+    [InlineData("check-effect-mark", "2")]
+    [InlineData("mark-then-effect", "2")]
+    [InlineData("insert-first", "1")]
+    [InlineData("external-effect", "1")]
     public void Concurrent_deliveries_apply_the_effect_twice_unless_the_id_is_inserted_first(
-        string consumer, int schedules, int twice, int once)
-    {
-        var run = Ran.Scenario(Scenario, $"consumer={consumer}");
+        string consumer, string effects) =>
+        Assert.Equal(effects, Ran.Scenario(Scenario, $"consumer={consumer}").Fact("most-effects"));
 
-        Assert.Equal(
-            [$"{schedules}", $"{twice}", $"{once}", "0"],
-            ((string[])["schedules", "twice", "once", "never"]).Select(name => run.Find(name)!.Value.Text));
-    }
+    [Theory]
+    [InlineData("crash=after-step-1", "second")]
+    [InlineData("crash=after-step-2", "both")]
+    [InlineData("crash=after-step-3", "first")]
+    [InlineData("consumer=mark-then-effect&crash=after-step-2", "neither")]
+    [InlineData("consumer=insert-first&crash=after-step-2", "second")]
+    public void The_crash_decides_which_delivery_applies_the_effect(string query, string delivery) =>
+        Assert.Equal(delivery, Ran.Scenario(Scenario, query).Fact("applied-by"));
 
     [Theory]
     [InlineData("check-effect-mark", "after-step-1", "once")]

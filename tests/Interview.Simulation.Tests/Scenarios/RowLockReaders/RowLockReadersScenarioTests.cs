@@ -59,11 +59,4 @@ public sealed class RowLockReadersScenarioTests
             Assert.Equal(waits > 0 && isRepeatable ? "error 40001" : value, run.Fact("outcome"));
         }
     }
-
-    [Fact]
-    public void Events_have_the_time_of_their_step() =>
-        Assert.Equal(
-            [0, 0, 0, 0, 2, 2, 2, 2, 3, 3, 5, 5, 5, 5, 5, 5],
-            Ran.Scenario(Scenario, "reader=3&statement=update").Trace.Events
-                .Select(happened => happened.AtMicroseconds!.Value / 1_000_000));
 }

@@ -1,3 +1,6 @@
+using Interview.Simulation.Programs;
+using Interview.Simulation.Races;
+using Interview.Simulation.Scenarios;
 using Interview.Simulation.Scenarios.VersionCheck;
 
 namespace Interview.Simulation.Tests.Scenarios.VersionCheck;
@@ -7,20 +10,11 @@ public sealed class VersionCheckScenarioTests
     private static readonly VersionCheckScenario Scenario = new();
 
     [Theory]
-    [InlineData("writers=2", "all-succeed", "2")]
-    [InlineData("writers=2", "succeed-1", "4")]
-    [InlineData("writers=3", "schedules", "90")]
-    [InlineData("writers=3", "all-succeed", "6")]
-    [InlineData("writers=3", "succeed-2", "48")]
-    [InlineData("writers=3", "succeed-1", "36")]
-    [InlineData("writers=4", "schedules", "2520")]
-    [InlineData("writers=4", "succeed-4", "24")]
-    [InlineData("writers=4", "succeed-3", "432")]
-    [InlineData("writers=4", "succeed-2", "1488")]
-    [InlineData("writers=4", "succeed-1", "576")]
-    [InlineData("writers=5", "succeed-1", "only for 2 to 4 writers")]
-    public void First_attempts_over_all_schedules(string query, string fact, string value) =>
-        Assert.Equal(value, Ran.Scenario(Scenario, query).Find(fact)!.Value.Text);
+    [InlineData("attempts", "3")]
+    [InlineData("successes", "1")]
+    [InlineData("rounds", "1")]
+    public void Writers_that_give_up_make_one_attempt_each(string fact, string value) =>
+        Assert.Equal(value, Ran.Scenario(Scenario, "writers=3").Fact(fact));
 
     [Theory]
     [InlineData(2, 3)]
@@ -54,34 +48,24 @@ public sealed class VersionCheckScenarioTests
     public void A_blind_resend_never_succeeds(string query, string fact, string value) =>
         Assert.Equal(value, Lockstep(query, fact));
 
-    [Theory]
-    [InlineData("writers=2")]
-    [InlineData("writers=4")]
-    [InlineData("writers=10&retries=3")]
-    public void A_version_that_is_sent_again_never_matches(string query)
+    [Fact]
+    public void The_formulas_for_any_number_of_writers_agree_with_the_program_as_far_as_it_goes()
     {
-        var run = Ran.Scenario(Scenario, $"arrival=lockstep&resend=blind&{query}");
-        var matches = run.Trace.Events
-            .Where(other => run.Trace.Lanes[other.Lane].Id == "store" && !other.Changes.IsEmpty);
+        foreach (var query in
+            from writers in (int[])[2, 3, 4]
+            from retry in (string[])["0", "1", "2", "3", "unlimited", "1&resend=blind", "2&resend=blind"]
+            select $"arrival=lockstep&writers={writers}&retries={retry}")
+        {
+            var run = Ran.Scenario(Scenario, query);
+            var program = new VersionCheckProgram(Settings.Read(Scenario, query).Settings);
+            var shown = RaceRun.Start(program.System, ((RaceWitnesses)run.Result!).Example);
+            var attempts = shown.ListStatements().Count(executed => executed.Statement is CompareAndSet);
 
-        Assert.Equal(["0", "W1"], Outline.Stated(Assert.Single(matches).Text));
-        Ran.Check(run);
-    }
-
-    [Theory]
-    [InlineData("writers=10", 1000, "store local: 10 10")]
-    [InlineData("writers=4", 400, "store local: 4 4")]
-    [InlineData("writers=10&retries=5", 600, "store violation: 4 10")]
-    public void The_last_round_is_over_when_the_figures_say(string query, int milliseconds, string text)
-    {
-        var run = Ran.Scenario(Scenario, $"arrival=lockstep&{query}");
-        var last = run.Trace.Events[^1];
-
-        Assert.Equal((milliseconds * 1000L, text), (last.AtMicroseconds!.Value, run.Lines()[^1]));
-        Assert.Equal($"{milliseconds}", run.Find("time")!.Value.Text);
-        Assert.Equal(
-            query != "writers=4",
-            run.Trace.Lines()[0] == "store local: 4 10");
+            Assert.Equal($"{attempts}", run.Fact("attempts"));
+            Assert.Equal($"{shown.Last.Values[0]}", run.Fact("successes"));
+            Assert.Equal(shown.Last.Values[0], RaceEnding.ListAll(program).Min(ending => ending.State.Values[0]));
+            Ran.Check(run);
+        }
     }
 
     private static string Lockstep(string query, string fact) =>

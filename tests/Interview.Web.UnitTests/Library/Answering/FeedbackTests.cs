@@ -1,5 +1,6 @@
 using Bunit;
 using Interview.Architecture.Tests;
+using Interview.Data.Sessions;
 using Interview.Practice;
 using Interview.Questions;
 using Interview.Questions.Kinds;
@@ -24,6 +25,24 @@ public sealed class FeedbackTests : ReadPage
         var verdict = Show(Samples.Read(sample), response).Find(".verdict[data-state]");
 
         Assert.Equal((text, state), (verdict.TextContent, verdict.GetAttribute("data-state")));
+    }
+
+    [Theory]
+    [InlineData("concurrency/break-lost-update", "1.lost-update.1.1.clients_2.ABAA", 1, "Correct")]
+    [InlineData("concurrency/break-lost-update", "1.lost-update.1.1.clients_2.AAAA", 0, "Not quite")]
+    [InlineData("messaging/drill-effect-outside", "1.duplicate-delivery.1.1.crash_after-step-2.", 1, "Correct")]
+    [InlineData("concurrency/drill-guard-and-repeat", "1.last-item.2.1.stock_2~~style_lost-reply.AAAA", 1, "Correct")]
+    [InlineData("concurrency/predict-three-doctors", "72", 1, "Correct")]
+    [InlineData("concurrency/predict-three-increments", "6", 1, "Correct")]
+    public void An_answer_from_before_a_scenario_was_corrected_keeps_its_grade(
+        string id, string response, double points, string verdict)
+    {
+        var item = QuestionCardState.CreateItem(ShippedContent.Bank.Find(id)!)
+            .WithAnswer(new GivenAnswer(1, response, points, Confidence: null, default), isSettled: true);
+
+        var panel = Render<AnswerPanel>(it => it.Add(shown => shown.State, new(item)));
+
+        Assert.Equal(verdict, panel.Find(".verdict[data-state]").TextContent);
     }
 
     [Fact]

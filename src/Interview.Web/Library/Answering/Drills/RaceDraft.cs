@@ -18,13 +18,7 @@ internal sealed class RaceDraft(RaceNarrator narrator)
             return null;
         }
 
-        var narrator = RaceNarrator.Find(drill.Scenario, drill.Settings, wording);
-        if (narrator is null || narrator.Replay([]) is null)
-        {
-            return null;
-        }
-
-        return new RaceDraft(narrator);
+        return RaceNarrator.Find(drill.Scenario, drill.Settings, wording) is { } narrator ? new(narrator) : null;
     }
 
     public string RenderBoard(ImmutableArray<ushort> choices) =>
@@ -33,22 +27,14 @@ internal sealed class RaceDraft(RaceNarrator narrator)
     /// <summary>Names a choice by the statements that it sends, without their results.</summary>
     public string DescribeChoice(ImmutableArray<ushort> choices, ushort next)
     {
-        var client = narrator.ListTurns(choices.Add(next)).Last().Client;
-        var before = BuildBoard(choices);
-        var card = BuildBoard(choices.Add(next)).Cards.Skip(before.Cards.Count).FirstOrDefault();
-        var clientName = before.Run.Program.GetName(client);
-        if (card is null)
-        {
-            var isWaiting = before.Run.Last.Queue.Contains(client);
-            return isWaiting ? $"{clientName}: continues once its wait is over" : $"{clientName}: has nothing to send";
-        }
-
+        var board = BuildBoard(choices.Add(next));
+        var card = board.Cards[^1];
         var statements = card.Commands
             .Where(command => command.Target != CommandTarget.Application)
             .Select(command => command.Text)
             .DefaultIfEmpty(card.Result);
-        return $"{clientName}: {string.Join(' ', statements)}";
+        return $"{board.Run.Program.GetName(card.Client)}: {string.Join(' ', statements)}";
     }
 
-    private RaceBoard BuildBoard(ImmutableArray<ushort> choices) => new(narrator.Replay(choices)!);
+    private RaceBoard BuildBoard(ImmutableArray<ushort> choices) => new(narrator.Replay(choices));
 }

@@ -50,7 +50,10 @@ internal sealed class FeedbackTabs(QuestionCardState card)
     }
 
     private IReadOnlyList<AnswerTab> ListRuns(List<string> responses) =>
-        card.HasRuns ? AnswerTab.ListAll(Question, responses) : [];
+        card.HasRuns && !responses.Exists(IsOutdated) ? AnswerTab.ListAll(Question, responses) : [];
+
+    /// <summary>Whether a stored answer is a run of a scenario that has been corrected since.</summary>
+    private bool IsOutdated(string response) => Question is DrillQuestion && Question.Read(response).Response is null;
 
     private List<FeedbackTab> ListForOptions(List<MarkedOption> options)
     {
@@ -121,6 +124,12 @@ internal sealed class FeedbackTabs(QuestionCardState card)
         if (stored.IsUndecided)
         {
             return new AnswerVerdict("Undecided", State: null);
+        }
+
+        // An outdated run can't be replayed, but only a correct one earned points.
+        if (tryIndex == card.Tries.Length - 1 && IsOutdated(stored.Response))
+        {
+            return AnswerVerdict.Of(Question, score: stored.Score > 0 ? 1 : 0, tryIndex);
         }
 
         // Code can't be graded on the spot, and neither can a question that's no longer readable.
