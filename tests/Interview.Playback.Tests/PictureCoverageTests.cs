@@ -1,6 +1,8 @@
 using Interview.Architecture.Tests;
 using Interview.Playback.Answers;
 using Interview.Questions;
+using Interview.Questions.Kinds.Code;
+using Interview.Questions.Kinds.Drills;
 using Interview.Questions.Kinds.Predict;
 
 namespace Interview.Playback.Tests;
@@ -22,7 +24,7 @@ public sealed class PictureCoverageTests
 
     [Theory]
     [InlineData("concurrency", 61, 35)]
-    [InlineData("replication", 31, 48)]
+    [InlineData("replication", 32, 47)]
     [InlineData("failures", 43, 17)]
     [InlineData("consensus", 10, 24)]
     public void The_core_subjects_keep_their_pictures(string subject, int minOwnRuns, int maxWithNothing)
@@ -39,6 +41,12 @@ public sealed class PictureCoverageTests
 
     private static Picture Classify(Question question)
     {
+        // An exercise runs the learner's code, and a drill their steps or settings.
+        if (question is CodeQuestion or (DrillQuestion and not PredictQuestion))
+        {
+            return Picture.OwnRun;
+        }
+
         if (!AnswerTab.CanRun(question))
         {
             return question.Drawing is null ? Picture.Nothing : Picture.Illustration;

@@ -14,6 +14,7 @@ import { color, saying } from "./paint.js";
  */
 
 const [cut, cutOneWay] = ["x", "o"];
+const unlabeledRoles = ["primary", "backup", "monitor"];
 const minWideWidth = 480;
 /** In a narrow picture, the logs go below the cluster, where there's room for only a few. */
 const [maxNarrowLogs, minHeightWithLogs] = [3, 235];
@@ -35,9 +36,12 @@ function drawOneWay(/** @type {number[]} */ deaf, /** @type {number[]} */ other,
     ["path", { d: `M${near - 4} 1l8 8m0 -8l-8 8`, stroke: color.wrong }]];
 }
 
-/** A timer would only distract from the ending, and the monitor's name already says what it is. */
-const simplify = (/** @type {Server} */ node) =>
-  ({ ...node, timer: undefined, look: node.look.role === "monitor" ? { ...node.look, label: "" } : node.look });
+/** Timers and a failover's epochs would only distract from the ending. */
+const simplify = (/** @type {Server} */ node) => ({
+  ...node,
+  timer: undefined,
+  look: unlabeledRoles.includes(node.look.role) ? { ...node.look, label: "" } : node.look,
+});
 
 /** @param {Picture} picture @param {number} now @param {{ w: number, h: number }} view */
 export function draw({ stretch, servers, acts, logCaption, end }, now, { w, h }) {

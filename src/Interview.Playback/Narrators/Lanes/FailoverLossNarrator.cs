@@ -63,7 +63,9 @@ internal sealed class FailoverLossNarrator : LanesNarrator
 
         picture.Bars.Add(
             new Bar(GetLane("L"), GetX(Crash), End, "crashed, disk lost|crashed", Look: SceneStyle.Paused));
-        var losses = GetEvents(TraceEventKind.Drop, Takeover.Lane);
+
+        // The cross of a copy for R2 would land on R1's lane, as if R1 had lost it.
+        var losses = GetEvents(TraceEventKind.Drop, "R1");
         picture.Arrows.AddRange(GetEvents(TraceEventKind.Receive).Concat(losses).Select(end => CreateArrow(end)));
         picture.Marks.AddRange(Confirmations.Zip(
             Writes, (saved, write) => new Mark(GetLane(saved), GetX(saved), $"{write} saved")));
