@@ -1,6 +1,7 @@
 using Interview.Architecture.Tests;
 using Interview.Playback.Answers;
 using Interview.Questions;
+using Interview.Questions.Kinds.Claim;
 using Interview.Questions.Kinds.Code;
 using Interview.Questions.Kinds.Drills;
 using Interview.Questions.Kinds.Predict;
@@ -42,7 +43,7 @@ public sealed class PictureCoverageTests
     private static Picture Classify(Question question)
     {
         // An exercise runs the learner's code, and a drill their steps or settings.
-        if (question is CodeQuestion or (DrillQuestion and not PredictQuestion))
+        if (question is CodeQuestion or (DrillQuestion and not (PredictQuestion or ClaimQuestion)))
         {
             return Picture.OwnRun;
         }
