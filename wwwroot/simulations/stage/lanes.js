@@ -68,7 +68,7 @@ function bar(scene, { lane, from, to, text: words, hue: owner, look, until, lost
 function arrow(scene, message, { bars, marks, lanes, titles }) {
   const { from, to, leaves, arrives, text: wordings, look, known, hue: owner, labelAt } = message;
   const { x, now, thick, size } = scene;
-  const isTight = titles.length > 0 && (x(1) - x(0) < 70 || scene.high < 46); // The headings have to do then.
+  const isTight = titles.length > 0 && (x(1) - x(0) < 70 || scene.high < 50); // The headings have to do then.
   const words = isTight ? "" : wordings.split("|").at(scene.small ? -1 : 0);
   const [down, gone] = [Math.sign(to - from), known === undefined ? part(now + soon, leaves, arrives) : 1];
   const clearance = (lane, when) => {

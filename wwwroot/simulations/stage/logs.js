@@ -65,7 +65,7 @@ function row(scene, node) {
     box(inset, y - tall / 2 - 5, w - 2 * inset, tall + 10, { rx: 12, fill: isWrong ? color.wrong : color.soft, "fill-opacity": isWrong || (isUp && role === "leader") ? 0.15 : 0.05 }),
     [...names, aside].filter(Boolean).map((words, index, { length }) => text(inset + (small ? 7 : 18), y + (index - (length - 1) / 2) * size * 1.05, words,
       index < names.length ? { size, fill: isUp ? color.ink : color.soft } : { size: size - 2.5, fill: isUp ? color.soft : color.wrong })),
-    gone.map((entry, index) => cell(scene, { ...entry, isWrong, isCommitted: false }, [mix(x(earlier.indexOf(entry)), x(entries.length + index) + 4, settled), y + 4 * settled],
+    (isWrong || settled < 1) && gone.map((entry, index) => cell(scene, { ...entry, isWrong, isCommitted: false }, [mix(x(earlier.indexOf(entry)), x(entries.length + index) + 4, settled), y + 4 * settled],
       { turn: 8 * settled, opacity: isWrong ? 1 : 1 - settled, struck: true })),
     entries.map((entry, index) => cell(scene, entry, [x(index), y], { opacity: (isUp ? 1 : 0.65) * (isNew(entry, index) ? settled : 1) })),
     lines.map((words, index) => text(start, y + (index - (lines.length - 1) / 2) * size * 1.1, words,

@@ -102,7 +102,7 @@ internal sealed class ClockIdsNarrator : PhasesNarrator
         phase.Ramps.Add(CreateFirstRise(IsChecked ? SceneStyle.Paused : SceneStyle.Wrong));
         phase.Bars.Add(IsChecked
             ? new Bar(IdLane, 0.02, 0.98, "none: the server waits|waits", Look: SceneStyle.Paused)
-            : new Bar(IdLane, 0.02, 0.98, $"again: {Ids}", Look: SceneStyle.Wrong));
+            : new Bar(IdLane, 0.02, 0.98, "the same IDs again|same IDs", Look: SceneStyle.Wrong));
         return phase;
     }
 

@@ -44,7 +44,7 @@ internal sealed class HlcNarrator : Narrator
         {
             Hint = isHybrid
                 ? "A timestamp is (latest time seen, counter). Switch to “Wall clock” to compare."
-                : "Each timestamp is whatever the server's own clock shows.",
+                : "",
             SuggestedSetting = isHybrid ? "stamp" : null,
         };
     }
