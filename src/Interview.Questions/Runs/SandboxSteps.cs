@@ -6,6 +6,7 @@ namespace Interview.Questions.Runs;
 /// <summary>Reads faults such as "S1 is cut off from S2 and M". An invalid one throws a FormatException.</summary>
 internal static partial class SandboxSteps
 {
+    /// <summary>Returns the actions of one step, all at the same time.</summary>
     /// <param name="members">The names of the processes that can fail, by index.</param>
     public static IEnumerable<SandboxAction> Parse(string step, int atMs, List<string> members)
     {
