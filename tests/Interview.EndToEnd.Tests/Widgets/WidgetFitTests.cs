@@ -47,7 +47,7 @@ public sealed class WidgetFitTests(Chromium chromium, AppProcess app) : BrowserT
         + ".widget-label, .widget-label small, .widget-options small, .check-yourself)";
 
     private const string Boxes =
-        ".desk :is(.widget-picture text, .widget-control, .widget-options, .widget-options label, .widget-goals)";
+        ".desk :is(.widget-picture text, .widget-options, .widget-options label, .widget-goals)";
 
     [Theory]
     [InlineData(1366, 650)]

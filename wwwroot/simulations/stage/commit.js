@@ -38,7 +38,7 @@ export function getMinHeight({ databases }, width) {
     return 200 + 24 * databases.length;
   }
 
-  return databases.length > 2 ? 460 : 394; // More than two names stand upright.
+  return databases.length > 2 ? 460 : 366; // More than two names stand upright.
 }
 
 /** @param {Picture} picture @param {number} w @param {number} h */

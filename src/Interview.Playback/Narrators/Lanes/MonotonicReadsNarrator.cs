@@ -145,7 +145,8 @@ internal sealed class MonotonicReadsNarrator : LanesNarrator
         from lane in new[] { ReplicaALane, ReplicaBLane }
         from send in GetEvents(TraceEventKind.Send, Lanes[lane].Id)
         where Reads.All(read => read.Cause!.Number != send.Number)
-        select new Mark(lane, GetX(send), "", "forwards", Hue: GetHue(send));
+        let hasRoom = send.Number > Reads[2].Number // The replica's lag is written where the first reads are.
+        select new Mark(lane, GetX(send), "", hasRoom ? "forwards" : "", Hue: GetHue(send));
 
     private string DescribeLag(string setting) =>
         GetInt(setting) == 0 ? "up to date" : $"{Prose.FormatTime(GetInt(setting))} behind";
