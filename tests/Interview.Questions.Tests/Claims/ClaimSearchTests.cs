@@ -32,7 +32,7 @@ public sealed class ClaimSearchTests
     [InlineData(
         "idempotency", 2,
         "duplicate-delivery?deliveries=concurrent&consumer=check-effect-mark&crash=none&downstream-key=off",
-        "18 of 20 interleavings apply it twice")]
+        "In 18 of 20 orders")]
     [InlineData(
         "events", 4, "dual-write?order=db-then-broker&crash=between&relay-duplicates=off&dedup=off",
         "The row exists, and the event was not published.")]

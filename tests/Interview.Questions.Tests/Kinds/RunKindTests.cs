@@ -121,7 +121,7 @@ public sealed class RunKindTests
         Assert.Equal(1, atomic.Mark("holds").Score);
         Assert.StartsWith("The claim holds. ", atomic.RightAnswer.Plain, StringComparison.Ordinal);
         var run = DrillSamples.Run(
-            "lost-update", "clients=2&steps=2&style=atomic-increment&view=one-schedule", 0, 1, 0, 0);
+            "lost-update", "clients=2&steps=2&style=atomic-increment&view=one-schedule", 1, 0);
         var grade = atomic.Mark(Canonical(atomic, run));
         Assert.Equal(0, grade.Score);
         Assert.StartsWith("The claim holds.", grade.Findings[^1].Plain, StringComparison.Ordinal);
