@@ -336,7 +336,7 @@ curveballs:
       right: It goes through
       wrong: [It hits the unique key, It blocks forever, It returns the first result]
       answer: if(applied_by = 'first', 'hits the unique key', 'goes through')
-      headline: The retry's insert {answer}, and the card is charged {effects_in_sequence} times.
+      headline: The retry's insert {answer}, and the card gets {effects_in_sequence} charges.
       why: The crash rolled back the first insert, so the key is free again.
     variants:
       - settings: crash=after-step-1

@@ -510,7 +510,7 @@ curveballs:
       right: "10"
       wrong: ["0", "5", "15"]
       answer: "5 * effects_in_sequence"
-      headline: The batch of 5 is added {effects_in_sequence} times, so the sum has {answer} errors.
+      headline: The batch of 5 is added again, so the sum has {answer} errors.
       why: Nothing records the first addition, so the redelivery is added again.
     variants:
       - settings: crash=after-step-3

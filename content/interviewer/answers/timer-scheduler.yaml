@@ -370,7 +370,7 @@ curveballs:
       right: "2"
       wrong: ["0", "1", One for each sender in the pool]
       answer: effects_in_sequence
-      headline: The subscription is renewed {answer} times.
+      headline: The subscription gets {answer} renewals.
       why: The queue shows the message again, and nothing tells the next sender about the first call.
     variants:
       - settings: crash=after-step-1

@@ -64,7 +64,7 @@ internal sealed class DrillReader(MockPrompt prompt, Fields entry, FaultList fau
         return predictions;
     }
 
-    /// <param name="first">For a variant, the prediction that supplies its default formula and headline.</param>
+    /// <summary>A variant takes its formula and headline from the first prediction, unless it has its own.</summary>
     private DrillPrediction ReadPrediction(Fields prediction, DrillPrediction? first)
     {
         ImmutableArray<string> options = [prediction.Text("right"), .. CommonIntents.ReadValues(prediction, "wrong")];

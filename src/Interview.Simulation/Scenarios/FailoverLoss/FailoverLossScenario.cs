@@ -123,7 +123,7 @@ public sealed class FailoverLossScenario : IPlayableScenario
         var count = lost == 1 ? "1 acknowledged write is" : $"{ProseNumber.Of(lost, 3)} acknowledged writes are";
         var outcome = decimal.IsInteger(lost) ? "lost" : "lost on average";
         return $"{count} {outcome}: the new leader is "
-            + $"{Figure.Format(behind, 6)} s behind at {ProseNumber.Of(rate)} writes a second.";
+            + $"{ProseNumber.Of(behind, 6)} s behind at {ProseNumber.Of(rate)} writes a second.";
     }
 
     private static FactValue Number(decimal number) => decimal.IsInteger(number)
