@@ -99,6 +99,19 @@ public sealed record SandboxSetup(string System, int Servers, string Rule, strin
         .Select(cell => cell.Text)
         .ToHashSet(StringComparer.Ordinal);
 
+    /// <summary>A frame shows only the newest cells of a log, so earlier frames supply the rest.</summary>
+    private static List<string> ListLog(RunSegment segment, int server)
+    {
+        var log = new List<string>();
+        foreach (var look in segment.Frames.Where(frame => frame.Node == server).Select(frame => frame.Look))
+        {
+            var hidden = Enumerable.Range(0, look.Skipped).Select(index => log.ElementAtOrDefault(index) ?? "");
+            log = [.. hidden, .. look.Cells.Select(cell => cell.Text)];
+        }
+
+        return log;
+    }
+
     private int GetStartMs(int line) => ((line + 1) * (System == Raft ? RaftLineMs : BackupLineMs)) - LeadMs;
 
     private IEnumerable<(string Name, object Value)> ListResults(RunSegment segment)
@@ -110,7 +123,7 @@ public sealed record SandboxSetup(string System, int Servers, string Rule, strin
         var leader = leaders.MaxBy(server => server.Look.Hue);
         var saved = ListSavedWrites(segment.Frames);
         var savedEarlier = ListSavedWrites(segment.Frames.Where(frame => frame.At == segment.From));
-        var kept = leader?.Look.Cells.Select(cell => cell.Text) ?? saved;
+        var kept = leader is null ? [.. saved] : ListLog(segment, leader.Node);
         yield return (RunResult.Holds, segment.Broken is null);
         yield return ("leader", leader is null ? "no one" : segment.Names[leader.Node]);
         yield return ("leaders", (decimal)leaders.Count);

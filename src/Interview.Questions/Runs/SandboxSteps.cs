@@ -12,7 +12,13 @@ internal static partial class SandboxSteps
     {
         var named = MemberRegex().Matches(step).Select(name => FindMember(name.Value, members)).ToList();
         var actor = named.FirstOrDefault();
-        var others = named.Skip(1).Except([actor]);
+        var others = named.Skip(1);
+        var lists = MemberListRegex().Matches(step);
+        if (lists.Count > 1 && (MemberRegex().Count(lists[0].Value) > 1 || others.Contains(actor)))
+        {
+            throw new FormatException($"The step \"{step}\" has to name one server first, and then only others.");
+        }
+
         return MemberListRegex().Replace(step, "*") switch
         {
             "* crashes" => named.Select(member => new SandboxAction(atMs, SandboxActionKind.Crash, member)),

@@ -22,12 +22,21 @@ public sealed class SandboxRunTests
         Assert.True(new SandboxSetup("raft", Servers: 3, "right", steps).Run()[0].Satisfies(expected));
 
     [Theory]
+    [InlineData(3, "S3 crashes\nS3 restarts")]
+    [InlineData(5, "S1 crashes\nS1 restarts")]
+    [InlineData(3, "S1 is cut off from S2 and S3\nS1 is reconnected to S2 and S3")]
+    public void Raft_loses_no_saved_write_when_its_log_outgrows_the_picture(int servers, string steps) =>
+        Assert.True(new SandboxSetup("raft", servers, "right", steps).Run()[0].Satisfies("saved > 0 and lost = 0"));
+
+    [Theory]
     [InlineData("paxos", "right", "S1 crashes", "backup or raft")]
     [InlineData("backup", "lazy", "S1 crashes", "right, async")]
     [InlineData("backup", "right", "", "lines of steps")]
     [InlineData("backup", "right", "S1 dances", "is unknown")]
     [InlineData("backup", "right", "S3 crashes", "no server")]
     [InlineData("raft", "right", "M crashes", "no server")]
+    [InlineData("backup", "right", "S1 and S2 is cut off from M", "one server first")]
+    [InlineData("backup", "right", "S1 is cut off from S1", "only others")]
     public void An_impossible_run_says_why(string system, string rule, string steps, string problem)
     {
         var error = Assert.Throws<FormatException>(() => new SandboxSetup(system, Servers: 2, rule, steps).Run());
