@@ -45,10 +45,8 @@ public sealed class OpeningTests
     [InlineData("event-time", "tunnel=60")]
     [InlineData("lsm-tree", "levels=5")]
     [InlineData("rate-limit", "nodes=1")]
-    public void A_link_to_a_failure_shows_it_although_the_page_opens_on_the_fix(string id, string query)
-    {
+    public void A_link_to_a_failure_shows_it_although_the_page_opens_on_the_fix(string id, string query) =>
         Assert.Equal(DesignOutcome.Breaks, CreateFrame(CreateWidget(id), Open(id, query).State.Settings.Query).Outcome);
-    }
 
     [Fact]
     public void A_challenge_gives_no_hint_until_it_is_set_up()

@@ -24,10 +24,10 @@ public sealed class PictureCoverageTests
     }
 
     [Theory]
-    [InlineData("concurrency", 61, 35)]
+    [InlineData("concurrency", 80, 15)]
     [InlineData("replication", 32, 47)]
     [InlineData("failures", 43, 17)]
-    [InlineData("consensus", 10, 24)]
+    [InlineData("consensus", 26, 19)]
     public void The_core_subjects_keep_their_pictures(string subject, int minOwnRuns, int maxWithNothing)
     {
         var questions = ShippedContent.Bank.Questions

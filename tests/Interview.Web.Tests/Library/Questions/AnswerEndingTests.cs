@@ -45,7 +45,7 @@ public sealed class AnswerEndingTests(App app)
     [InlineData("consensus/drill-two-copies", "kept", "S3 can become the leader without the command.")]
     [InlineData("consensus/drill-two-copies", "gone", "S2 can become the leader, and it has the command.")]
     [InlineData("consensus/who-can-follow", "2", "S5 lacks the command, and gets only its own vote.")]
-    [InlineData("consensus/drill-asks-again", "holds", "Depending on who's elected, a plain retry runs the command")]
+    [InlineData("consensus/drill-asks-again", "holds", "S2 wins with the command in its log, so a plain retry runs it")]
     [InlineData("concurrency/predict-three-doctors", "7", null)]
     public async Task A_drills_miss_has_a_run_that_refutes_it_and_the_reason(string id, string answer, string? headline)
     {
