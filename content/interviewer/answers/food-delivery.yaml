@@ -290,10 +290,10 @@ curveballs:
       ask: >-
         Suppose the order is committed, and the next step was to publish to a queue with at-least-once delivery. How
         often is the event delivered?
-      right: Not at all
+      right: Never
       wrong: [Exactly once, Once or more, Exactly twice]
-      answer: if(deliveries = 0, 'not at all', if(deliveries = 1, 'exactly once', 'twice'))
-      headline: "The event is delivered {answer}: it never reaches the queue."
+      answer: if(deliveries = 0, 'never', if(deliveries = 1, 'exactly once', 'twice'))
+      headline: "The event is {answer} delivered: it doesn't reach the queue."
       why: At-least-once delivery starts only once the queue has the event.
     variants:
       - settings: crash=after

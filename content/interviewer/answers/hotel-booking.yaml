@@ -394,8 +394,7 @@ curveballs:
           then its new one, with nothing to interrupt a wait. How many of them finish?
         right: Both, in every interleaving
         wrong: ["Neither, if they overlap", Only the one that's first, Only the one that's last]
-        answer: if(all_end, 'both, in every interleaving', 'neither, if they overlap')
-        headline: "The transactions that finish: {answer}."
+        headline: In every interleaving, {answer} transactions finish.
         why: >-
           Both lock Saturday first, so the second one waits there, holding nothing. A deadlock needs a cycle of waits.
     fixes:
