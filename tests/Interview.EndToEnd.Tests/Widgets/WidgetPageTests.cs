@@ -62,9 +62,9 @@ public sealed class WidgetPageTests(Chromium chromium, AppProcess app) : Browser
         await Page.GotoAsync("/scenarios/backlog");
         var rate = Page.Locator("[name=rate]");
 
-        await rate.FillAsync("501");
+        await rate.FillAsync("10001");
         await rate.PressAsync("Enter");
-        await Expect(Page.Locator(".widget-status")).ToHaveTextAsync("Enter a whole number from 1 to 500.");
+        await Expect(Page.Locator(".widget-status")).ToHaveTextAsync("Enter a whole number from 1 to 10,000.");
 
         await rate.FillAsync("137");
         await rate.PressAsync("Enter");

@@ -68,7 +68,7 @@ public sealed class WidgetTouchTests(Chromium chromium, AppProcess app) : Widget
     [Fact]
     public async Task Taps_alone_compare_connect_and_remove_events()
     {
-        await Open("/scenarios/logical-clocks");
+        await Open("/scenarios/logical-clocks?infer=lamport");
 
         await GetTarget("Event g").TapAsync();
         await GetTarget("Event f").TapAsync();

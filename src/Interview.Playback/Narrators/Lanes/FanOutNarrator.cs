@@ -93,15 +93,6 @@ internal sealed class FanOutNarrator : LanesNarrator
         }
 
         picture.Marks.Add(new Mark(0, GetX(Answer), Prose.FormatTime(Answer.Seconds)));
-
-        // The share is about the whole search, so it goes on that lane, away from the answer's time.
-        picture.Marks.Add(
-            new Mark(
-                0,
-                (GetX(Answer) < End / 2 ? 0.75 : 0.4) * End,
-                $"{Share} of {Request.Plural} are slow",
-                Look: InvariantHolds ? SceneStyle.Right : SceneStyle.Wrong)
-            { Known = End });
     }
 
     protected override IEnumerable<Moment> BuildMoments()

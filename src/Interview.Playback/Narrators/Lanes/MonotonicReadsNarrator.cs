@@ -145,7 +145,7 @@ internal sealed class MonotonicReadsNarrator : LanesNarrator
         from lane in new[] { ReplicaALane, ReplicaBLane }
         from send in GetEvents(TraceEventKind.Send, Lanes[lane].Id)
         where Reads.All(read => read.Cause!.Number != send.Number)
-        let hasRoom = send.Number > Reads[2].Number // The replica's lag is written where the first reads are.
+        let hasRoom = send.Number > Reads[4].Number // The replica's lag is written where the first reads are.
         select new Mark(lane, GetX(send), "", hasRoom ? "forwards" : "", Hue: GetHue(send));
 
     private string DescribeLag(string setting) =>

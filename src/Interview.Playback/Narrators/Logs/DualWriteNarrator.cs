@@ -110,11 +110,11 @@ internal sealed class DualWriteNarrator : SnapshotsNarrator
             (false, _) => (
                 "The event is delivered anyway",
                 $"There's {Effect.WithArticle} for {Item.WithArticle} that was never saved.",
-                "No transaction covers both the broker and the database."),
+                "No transaction covers both writes."),
             (_, 0) => (
                 "Nothing ever publishes the event",
                 $"The {Item} is saved, but the event is lost, so there's no {Effect}.",
-                "No transaction covers both the database and the broker."),
+                "No transaction covers both writes."),
             (_, > 1) => (
                 "Both take effect",
                 $"The {Item} is saved once, but there are two {Effect.Plural}.",
