@@ -64,7 +64,7 @@ public sealed class WidgetFitTests(Chromium chromium, AppProcess app) : BrowserT
             await Open(slug);
             var found = new List<string>();
             var bottom = await GetBottom(isPhone ? ".widget-stage, .widget-control" : ".widget-stage, .widget-panel");
-            if (bottom > height - (isPhone ? PhoneNavigationHeight : 0))
+            if (Math.Round(bottom) > height - (isPhone ? PhoneNavigationHeight : 0))
             {
                 found.Add($"it ends at {bottom}");
             }

@@ -128,7 +128,8 @@ export class WidgetController {
     } else if (field.validity.valid) {
       this.#change(`${control.name}=${Number(field.valueAsNumber.toFixed(6))}`, control.name);
     } else {
-      this.#setStatus(`Enter a ${field.step === "1" ? "whole " : ""}number from ${field.min} to ${field.max}.`);
+      const [min, max] = [field.min, field.max].map((limit) => Number(limit).toLocaleString("en-US", { maximumFractionDigits: 10 }));
+      this.#setStatus(`Enter a ${field.step === "1" ? "whole " : ""}number from ${min} to ${max}.`);
     }
   }
 
