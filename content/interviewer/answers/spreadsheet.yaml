@@ -464,7 +464,7 @@ curveballs:
         wrong: [1 in 120, 1 in 3, 4 in 5]
         answer: 1 in {orders / right}
         headline: |-
-          The right total is left in {answer} orders: {right} of the {orders}.
+          Only {answer} orders leaves the right total: {right} of the {orders}.
           Here's one of the other {wrong}.
         why: >-
           The newest result stays only if it arrives last, and each of the five results is last in 24 of the 120 orders.

@@ -44,6 +44,8 @@ internal sealed class FanOutNarrator : LanesNarrator
 
     private int Spare => Math.Min(GetInt("spare"), GetInt("width") - 1);
 
+    private bool ShowsEveryServer => GetInt("width") <= MaxServerLanes;
+
     private bool IsHedgedInTime => !HasSetting("hedging", "off") && GetFact("hedge-helps") > 0;
 
     public override IReadOnlyList<Slot> Slots => [Request, Node];
@@ -77,7 +79,15 @@ internal sealed class FanOutNarrator : LanesNarrator
     protected override void Fill(LanesScene picture)
     {
         picture.Bars.Add(new Bar(0, GetX(Events[0]), GetX(Answer), "waits", Look: SceneStyle.Paused));
-        foreach (var call in GetEvents(TraceEventKind.Receive).Where(runEvent => runEvent.Lane != "client"))
+        var calls = GetEvents(TraceEventKind.Receive).Where(runEvent => runEvent.Lane != "client").ToList();
+
+        // A slow request has more slow calls than spares, but the trace marks only one of them.
+        var otherSlowCalls = calls.Where(call => call.Data is ServerCall { IsSlow: false })
+            .Take(!InvariantHolds && ShowsEveryServer ? Spare : 0)
+            .ToList();
+        picture.Bars.AddRange(otherSlowCalls.Select(call =>
+            new Bar(GetLane(call), GetX(Events[0]), GetX(Answer), "slow", Hue: 1, SceneStyle.Filled)));
+        foreach (var call in calls.Except(otherSlowCalls))
         {
             var end = FindNext(call, runEvent => runEvent.Lane == call.Lane && runEvent.Kind == TraceEventKind.Send);
             var from = call.Lane == "copy" ? call : Events[0];
@@ -147,7 +157,7 @@ internal sealed class FanOutNarrator : LanesNarrator
             return "slow";
         }
 
-        if (Spare > 0)
+        if (Spare > 0 && !ShowsEveryServer)
         {
             return $"slow, like {Prose.FormatCount(Spare, "other")} not shown|slow";
         }
