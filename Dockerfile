@@ -1,13 +1,13 @@
 # Each step can also be done by hand: build with the SDK, copy the result, run as an ordinary user.
 
-FROM mcr.microsoft.com/dotnet/sdk:10.0 AS build
+FROM mcr.microsoft.com/dotnet/sdk:11.0 AS build
 WORKDIR /source
 COPY . .
 # /operating shows it after the version; the image is built without .git.
 ARG COMMIT
 RUN dotnet publish src/Interview.Web --configuration Release --output /app -p:SourceRevisionId="$COMMIT"
 
-FROM mcr.microsoft.com/dotnet/aspnet:10.0
+FROM mcr.microsoft.com/dotnet/aspnet:11.0
 RUN apt-get update \
     && apt-get install --yes --no-install-recommends curl postgresql-client \
     && rm -rf /var/lib/apt/lists/* \

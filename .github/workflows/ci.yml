@@ -20,7 +20,7 @@ jobs:
   linux:
     runs-on: ubuntu-latest
     timeout-minutes: 150
-    # Debian 12 and Node.js 20 are what .ci/run is tested on. Ubuntu ships its browsers only as snaps.
+    # Debian 12 and Node.js 26 are what .ci/run is tested on. Ubuntu ships its browsers only as snaps.
     container:
       image: buildpack-deps:bookworm
       options: --init --shm-size=2g
@@ -28,10 +28,10 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-dotnet@v5
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
       - uses: actions/setup-node@v5
         with:
-          node-version: 20
+          node-version: 26
       # .ci/setup gets MySQL and Docker Compose from conda-forge.
       - uses: mamba-org/setup-micromamba@v2
         with:
@@ -57,6 +57,6 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-dotnet@v5
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
       # The quick check, and the other tests that need only the SDK.
       - run: dotnet test tests/Interview.All.slnx

@@ -2,4 +2,4 @@ using Interview.Web.Tests.Hosting;
 
 // Starting the app takes longer than a journey, so they take turns on one.
 [assembly: AssemblyFixture(typeof(App))]
-[assembly: CollectionBehavior(DisableTestParallelization = true)]
+[assembly: Xunit.v3.Parallelization(Mode = Xunit.Sdk.ParallelMode.None)]

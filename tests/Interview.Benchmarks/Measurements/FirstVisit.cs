@@ -57,7 +57,7 @@ internal static class FirstVisit
 
         var project = Path.Combine(PublishedApps.Root, "src", "Interview.Web");
         await Tool.Run("dotnet", ["build", project, "-v", "quiet", "--nologo"], cancel);
-        return Path.Combine(project, "bin", "Debug", "net10.0");
+        return Path.Combine(project, "bin", "Debug", "net11.0");
     }
 
     private static async Task<Visit> TakeSteps(IBrowser browser, AppProcess app, CancellationToken cancel)

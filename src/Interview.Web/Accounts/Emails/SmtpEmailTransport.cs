@@ -1,5 +1,6 @@
 using System.Net.Security;
 using System.Security.Cryptography.X509Certificates;
+using MailKit;
 using MailKit.Net.Smtp;
 using MailKit.Security;
 using MimeKit;
@@ -38,7 +39,7 @@ internal sealed class SmtpEmailTransport(EmailSettings settings) : IEmailTranspo
             await client.AuthenticateAsync(user, settings.Password ?? "", cancel);
         }
 
-        await client.SendAsync(mail, cancel);
+        await client.SendAsync(new SendRequest(mail), cancel);
 
         // The server has accepted the email, so a failed disconnect doesn't matter.
         await client.DisconnectAsync(quit: true, cancel).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

@@ -28,7 +28,7 @@ internal static class ApiReference
             [.. ListFields(successResponse?.Content)]);
     }
 
-    private static IEnumerable<ApiField> ListFields(IEnumerable<KeyValuePair<string, OpenApiMediaType>>? content) =>
+    private static IEnumerable<ApiField> ListFields(IDictionary<string, IOpenApiMediaType>? content) =>
         ListFields(content?.FirstOrDefault().Value?.Schema, "");
 
     private static IEnumerable<ApiField> ListFields(IOpenApiSchema? schema, string path)

@@ -36,9 +36,9 @@ internal sealed class WebhookDocumentTransformer : IOpenApiDocumentTransformer
         RequestBody = new OpenApiRequestBody
         {
             Required = true,
-            Content = new Dictionary<string, OpenApiMediaType>(StringComparer.Ordinal)
+            Content = new Dictionary<string, IOpenApiMediaType>(StringComparer.Ordinal)
             {
-                ["application/json"] = new() { Schema = new OpenApiSchemaReference(SchemaName, document) },
+                ["application/json"] = new OpenApiMediaType { Schema = new OpenApiSchemaReference(SchemaName, document) },
             },
         },
         Responses = new OpenApiResponses
