@@ -94,7 +94,7 @@ class LiveInterview extends PollingElement {
   connectedCallback() {
     super.connectedCallback();
     this.#clock = window.setInterval(() => this.#tick(), 250);
-    this.onsubmit = (event) => { this.#show(event); };
+    this.onsubmit = (/** @type {SubmitEvent} */ event) => { this.#show(event); };
     this.addEventListener("input", uncheckContradictions, true);
     this.addEventListener("click", confirmDiscard, true);
   }
