@@ -11,8 +11,9 @@ public static class CommandLine
     public static RootCommand Create() => Create("Manages the question bank.", new Defaults());
 
     /// <summary>Creates the root command with a host program's description and defaults.</summary>
-    public static RootCommand Create(string description, Defaults defaults) => new(description)
-    {
+    public static RootCommand Create(string description, Defaults defaults) =>
+    [
+        with(description),
         LintCommand.Create(defaults),
         CheckCommand.Create(defaults),
         CoverageCommand.Create(defaults),
@@ -26,5 +27,5 @@ public static class CommandLine
         MutateCommand.Create(defaults),
         AskCommand.Create(defaults),
         HearCommand.Create(defaults),
-    };
+    ];
 }

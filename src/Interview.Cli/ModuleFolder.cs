@@ -23,7 +23,7 @@ internal sealed class ModuleFolder(string path)
     {
         if (!Directory.Exists(_path))
         {
-            return new(StringComparer.Ordinal);
+            return [with(StringComparer.Ordinal)];
         }
 
         return ContentFolders.ListVisibleFiles(_path, "*.md", SearchOption.TopDirectoryOnly)

@@ -38,7 +38,7 @@ internal sealed class ImportCollector(
         text => (text.Reason == UnusedReason.OtherSheet, text.QuestionsAbove, text.Source.Line));
 
     /// <summary>The keys and sections of a question that the file has a column for.</summary>
-    public HashSet<string> ColumnParts { get; } = new(StringComparer.Ordinal);
+    public HashSet<string> ColumnParts { get; } = [with(StringComparer.Ordinal)];
 
     /// <summary>The pictures that the questions show.</summary>
     public ImportedPictures Album { get; } = new(module);

@@ -13,7 +13,7 @@ public sealed class ImportReader(string module, ImportDefaults defaults, IProgre
 
     private readonly FileNames _names = new();
     private readonly List<ImportedFile> _files = [];
-    private readonly HashSet<string> _identified = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _identified = [with(StringComparer.Ordinal)];
 
     /// <summary>The format's name, or null to detect it.</summary>
     public string? Format { get; init; }

@@ -83,7 +83,8 @@ internal static class SiteCommand
             if (SiteSettings.FindUnknownArgument(settings) is { } unknown)
             {
                 await arguments.InvocationConfiguration.Error.WriteLineAsync(
-                    $"\"{unknown}\" isn't a setting. Write settings as --urls http://localhost:5090.");
+                    $"\"{unknown}\" isn't a setting. Write settings as --urls http://localhost:5090.",
+                    CancellationToken.None);
                 return 1;
             }
 

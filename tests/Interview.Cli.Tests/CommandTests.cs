@@ -81,7 +81,7 @@ public sealed class CommandTests : IDisposable
         var result = await Cli.Run(_folder.Path, "lint", "--json", "--content", _folder.Path);
 
         Assert.Equal(1, result.ExitCode);
-        var fault = Assert.Single(JsonDocument.Parse(result.Output).RootElement.EnumerateArray());
+        var fault = Assert.Single(JsonElement.Parse(result.Output).EnumerateArray());
         Assert.Equal(["file", "line", "problem", "advice"], fault.EnumerateObject().Select(member => member.Name));
         Assert.Equal("questions/replication/overlap.md", fault.GetProperty("file").GetString());
         Assert.Equal(7, fault.GetProperty("line").GetInt32());
@@ -108,7 +108,7 @@ public sealed class CommandTests : IDisposable
         var result = await Cli.Run(_folder.Path, "check", "--json", "--content", _folder.Path);
 
         Assert.Equal(1, result.ExitCode);
-        var claim = Assert.Single(JsonDocument.Parse(result.Output).RootElement.EnumerateArray());
+        var claim = Assert.Single(JsonElement.Parse(result.Output).EnumerateArray());
         Assert.Equal(
             ["question", "scenario", "fact", "expected", "actual", "holds"],
             claim.EnumerateObject().Select(member => member.Name));

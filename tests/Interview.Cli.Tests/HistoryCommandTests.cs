@@ -129,7 +129,7 @@ public sealed class HistoryCommandTests : IDisposable
         var result = await Run(Stale, "--json");
 
         Assert.Equal(1, result.ExitCode);
-        var verdict = JsonDocument.Parse(result.Output).RootElement;
+        var verdict = JsonElement.Parse(result.Output);
         Assert.Equal("no", verdict.GetProperty("linearizable").GetString());
         Assert.Equal(2, verdict.GetProperty("contradiction").GetArrayLength());
     }

@@ -47,7 +47,7 @@ public sealed class ServeTests(EmptyMachine machine)
 
         await using var updated = await ServedSite.Start(machine, cookies);
         var data = await updated.Browser.GetStringAsync(new Uri("/account/data.json", UriKind.Relative), Cancel);
-        var answer = Assert.Single(JsonDocument.Parse(data).RootElement.GetProperty("answers").EnumerateArray());
+        var answer = Assert.Single(JsonElement.Parse(data).GetProperty("answers").EnumerateArray());
         Assert.Equal(Question, answer.GetProperty("questionId").GetString());
         await updated.Browser.Page(quiz);
     }

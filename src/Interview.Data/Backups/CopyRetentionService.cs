@@ -15,7 +15,7 @@ internal sealed partial class CopyRetentionService(
     private readonly long _startTimestamp = time.GetTimestamp();
     private readonly HashSet<AutomaticCopy> _announced = [];
     private readonly HashSet<AutomaticCopy> _undeletable = [];
-    private readonly HashSet<string> _doubtful = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _doubtful = [with(StringComparer.Ordinal)];
 
     /// <inheritdoc/>
     protected override TimeSpan InitialDelay => TimeSpan.FromSeconds(10);

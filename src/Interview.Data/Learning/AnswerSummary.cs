@@ -10,8 +10,8 @@ namespace Interview.Data.Learning;
 /// <param name="timeZone">The time zone for dates, if that history is empty.</param>
 public sealed class AnswerSummary(LearnerSettings settings, LearnerDays days, TimeZoneInfo timeZone)
 {
-    private Dictionary<string, SkillRecord> _skills = new(StringComparer.Ordinal);
-    private OrderedDictionary<string, QuestionHistory> _questions = new(StringComparer.Ordinal);
+    private Dictionary<string, SkillRecord> _skills = [with(StringComparer.Ordinal)];
+    private OrderedDictionary<string, QuestionHistory> _questions = [with(StringComparer.Ordinal)];
 
     /// <summary>The number of answers.</summary>
     public int Count { get; private init; }

@@ -10,7 +10,7 @@ namespace Interview.Data.Startup;
 internal sealed class StatementCachingConnection(string connectionString) : SqliteConnection(connectionString)
 {
     private const int MaxIdleCommands = 256;
-    private readonly Dictionary<string, SqliteCommand> _idle = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, SqliteCommand> _idle = [with(StringComparer.Ordinal)];
 
     /// <inheritdoc/>
     /// <remarks>Transaction and savepoint statements also use these commands.</remarks>

@@ -20,7 +20,7 @@ internal sealed partial class AnkiSettings
         ],
         StringComparer.OrdinalIgnoreCase);
 
-    private readonly Dictionary<string, string> _values = new(StringComparer.OrdinalIgnoreCase);
+    private readonly Dictionary<string, string> _values = [with(StringComparer.OrdinalIgnoreCase)];
 
     /// <summary>Where the notes begin in the text.</summary>
     public int Start { get; private set; }

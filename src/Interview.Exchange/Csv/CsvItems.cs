@@ -12,7 +12,7 @@ internal sealed class CsvItems(IEnumerator<TableRow> rows, bool hasDecimalComma,
 {
     private static readonly ImmutableArray<string> Kinds = new CsvFormat().Capabilities.Kinds;
 
-    private readonly Dictionary<string, int> _columns = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, int> _columns = [with(StringComparer.Ordinal)];
     private readonly List<string> _names = [];
     private TableRow _row = new(0, []);
 

@@ -10,7 +10,7 @@ internal sealed partial class FileNames(params IEnumerable<string> taken)
     private const int MaxLength = 50;
 
     private readonly HashSet<string> _taken = new(taken, StringComparer.Ordinal);
-    private readonly Dictionary<string, int> _lastNumbers = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, int> _lastNumbers = [with(StringComparer.Ordinal)];
 
     /// <summary>A name in lower-case words with hyphens that no other file has.</summary>
     public string Next(Item item)

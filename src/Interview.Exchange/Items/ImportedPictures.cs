@@ -12,7 +12,7 @@ internal sealed class ImportedPictures(string module)
     private const string DataUrlPrefix = "data:";
     private const string EmbeddedName = "picture";
 
-    private readonly Dictionary<string, (string Name, byte[] Bytes)> _pictures = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, (string Name, byte[] Bytes)> _pictures = [with(StringComparer.Ordinal)];
 
     /// <summary>Decodes Base64, or returns null if the text is invalid.</summary>
     public static byte[]? DecodeBase64(string text)

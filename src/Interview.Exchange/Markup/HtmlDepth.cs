@@ -13,13 +13,14 @@ internal sealed class HtmlDepth
     public const int MaxDepth = 100;
 
     // Void elements, and elements that a sibling closes implicitly.
-    private static readonly HashSet<string> UncountedTags = new(StringComparer.OrdinalIgnoreCase)
-    {
+    private static readonly HashSet<string> UncountedTags =
+    [
+        with(StringComparer.OrdinalIgnoreCase),
         "area", "base", "br", "col", "dd", "dt", "embed", "hr", "img", "input", "li", "link", "meta", "option", "p",
         "source", "tbody", "td", "tfoot", "th", "thead", "tr", "track", "wbr",
-    };
+    ];
 
-    private readonly Dictionary<string, int> _open = new(StringComparer.OrdinalIgnoreCase);
+    private readonly Dictionary<string, int> _open = [with(StringComparer.OrdinalIgnoreCase)];
     private int _depth;
 
     private bool IsInSvgOrMath => _open.GetValueOrDefault("svg") + _open.GetValueOrDefault("math") > 0;

@@ -26,7 +26,7 @@ internal sealed partial class Qti1Reader(
     private readonly ILookup<string, XElement> _feedback =
         root.Elements("itemfeedback").ToLookup(NameOf, StringComparer.Ordinal);
 
-    private readonly HashSet<string> _usedFeedback = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _usedFeedback = [with(StringComparer.Ordinal)];
     private int _feedbackLength;
     private string? _name;
 

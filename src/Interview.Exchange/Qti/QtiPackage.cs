@@ -10,9 +10,9 @@ internal sealed class QtiPackage(ImportedPictures pictures)
     public const string Manifest = "imsmanifest.xml";
 
     // Packages created on Windows assume case-insensitive paths.
-    private readonly Dictionary<string, string> _paths = new(StringComparer.OrdinalIgnoreCase);
-    private readonly Dictionary<string, byte[]> _files = new(StringComparer.Ordinal);
-    private readonly HashSet<string> _used = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, string> _paths = [with(StringComparer.OrdinalIgnoreCase)];
+    private readonly Dictionary<string, byte[]> _files = [with(StringComparer.Ordinal)];
+    private readonly HashSet<string> _used = [with(StringComparer.Ordinal)];
     private Func<string, string?>? _importPicture;
 
     /// <summary>The paths of the manifests: people zip a package with its folder, or several together.</summary>

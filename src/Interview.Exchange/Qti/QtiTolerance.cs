@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using Interview.Simulation.Formulas;
 using static Interview.Exchange.Qti.QtiNames;
 
 namespace Interview.Exchange.Qti;
@@ -66,7 +67,7 @@ internal sealed record QtiTolerance(decimal Right, decimal Below, decimal Above)
 
         // Significant figures also count the digits before the decimal point.
         var digits = countsDecimalPlaces ? 0 : (int)Math.Floor(Math.Log10((double)Math.Abs(right))) + 1;
-        var step = (decimal)Math.Pow(10, Math.Max(digits - figures, -MaxDecimals));
+        var step = Math.Pow(10, Math.Max(digits - figures, -MaxDecimals)).ToRoundedDecimal();
         return new QtiTolerance(Math.Round(right / step, MidpointRounding.AwayFromZero) * step, step / 2, step / 2);
     }
 }

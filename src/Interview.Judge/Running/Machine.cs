@@ -61,7 +61,7 @@ internal sealed partial class Machine
     public Choices Choices { get; } = new();
 
     /// <summary>For each call of <c>possible</c>, whether its condition has been true in any run.</summary>
-    public OrderedDictionary<string, bool> Possibilities { get; } = new(StringComparer.Ordinal);
+    public OrderedDictionary<string, bool> Possibilities { get; } = [with(StringComparer.Ordinal)];
 
     public IObserver? Observer { get; set; }
 

@@ -28,10 +28,10 @@ internal sealed class Modules
     private static readonly ImmutableArray<string> Implied = ["threading", "collections", "queue", "heapq", "typing"];
 
     private readonly Machine _machine;
-    private readonly SortedSet<string> _starImports = new(StringComparer.Ordinal);
-    private readonly HashSet<string> _loaded = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, PythonModule> _library = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, Unavailable> _unavailable = new(StringComparer.Ordinal);
+    private readonly SortedSet<string> _starImports = [with(StringComparer.Ordinal)];
+    private readonly HashSet<string> _loaded = [with(StringComparer.Ordinal)];
+    private readonly Dictionary<string, PythonModule> _library = [with(StringComparer.Ordinal)];
+    private readonly Dictionary<string, Unavailable> _unavailable = [with(StringComparer.Ordinal)];
 
     public Modules(Machine machine)
     {

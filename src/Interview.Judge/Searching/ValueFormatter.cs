@@ -14,7 +14,7 @@ internal sealed class ValueFormatter(Machine machine, ThreadRoster roster)
 
     private readonly WatchList _watched = new(machine);
     private readonly Dictionary<int, string> _labels = [];
-    private readonly Dictionary<string, int> _countsByClass = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, int> _countsByClass = [with(StringComparer.Ordinal)];
 
     /// <summary>The classes of services that have appeared in data, such as in a list of replicas.</summary>
     private readonly HashSet<Class> _namedServices = [];

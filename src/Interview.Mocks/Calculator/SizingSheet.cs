@@ -8,7 +8,7 @@ public sealed partial class SizingSheet
     private const string Mismatch = "?";
     private const RegexOptions Options = RegexOptions.ExplicitCapture;
 
-    private readonly Dictionary<string, Measure> _names = new(StringComparer.OrdinalIgnoreCase);
+    private readonly Dictionary<string, Measure> _names = [with(StringComparer.OrdinalIgnoreCase)];
 
     /// <summary>Returns each line's result: text such as "69/s", "?" if its units don't match, or nothing.</summary>
     public static string[] Calculate(string text) => [.. text.Split('\n').Select(new SizingSheet().CalculateLine)];

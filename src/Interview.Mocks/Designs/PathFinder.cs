@@ -21,7 +21,7 @@ internal sealed partial class PathFinder(MockWorkload workload, Design design, F
     private readonly ILookup<string, DesignBox> _callers =
         Link(design.Boxes, design.Arrows.Select(arrow => (arrow.To, arrow.From)));
 
-    private readonly Dictionary<string, double> _costs = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, double> _costs = [with(StringComparer.Ordinal)];
 
     private FlowHints Hints => workload.Hints[flow];
 

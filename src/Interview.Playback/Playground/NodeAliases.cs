@@ -11,7 +11,7 @@ internal sealed class NodeAliases
     private const int PrefixLength = 6;
     private const int SuffixLength = MaxNameLength - PrefixLength - 1;
 
-    private readonly Dictionary<string, string> _names = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, string> _names = [with(StringComparer.Ordinal)];
 
     /// <summary>Names the nodes.</summary>
     /// <param name="names">The pasted names, repeated once per action.</param>

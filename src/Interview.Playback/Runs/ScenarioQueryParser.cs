@@ -11,11 +11,12 @@ namespace Interview.Playback.Runs;
 internal sealed class ScenarioQueryParser(
     IScenario scenario, IEnumerable<KeyValuePair<string, string>> query, SettingWords words)
 {
-    private static readonly HashSet<string> ReservedKeys = new(StringComparer.Ordinal)
-    {
+    private static readonly HashSet<string> ReservedKeys =
+    [
+        with(StringComparer.Ordinal),
         ScenarioState.SeedKey, ScenarioState.AskKey, ScenarioState.PredictedKey, ScenarioState.RunKey,
         ScenarioState.SteeredKey, ScenarioState.AtKey, ScenarioState.ComparisonKey, ScenarioState.SelectionKey,
-    };
+    ];
 
     private readonly ILookup<string, string> _parameters =
         query.ToLookup(pair => pair.Key, pair => pair.Value, StringComparer.Ordinal);

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Interview.Simulation.Formulas;
 
 namespace Interview.Playback.Widgets;
 
@@ -10,7 +11,7 @@ internal static class SliderScale
     private const int MinLogarithmicRatio = 200;
 
     private static readonly decimal[] PowersOfTen =
-        [.. Enumerable.Range(-4, 14).Select(exponent => (decimal)Math.Pow(10, exponent))];
+        [.. Enumerable.Range(-4, 14).Select(exponent => Math.Pow(10, exponent).ToRoundedDecimal())];
 
     /// <summary>Every value of a short range. A wide range gets round values, on a linear or log scale.</summary>
     public static ImmutableSortedSet<decimal> ListStops(decimal min, decimal max, bool isInteger)

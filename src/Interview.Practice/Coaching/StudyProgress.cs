@@ -8,11 +8,11 @@ public sealed class StudyProgress(Syllabus syllabus, Goal goal)
     /// <summary>A hint often leaves two options, so a correct answer after one counts like a coin flip.</summary>
     private const double GuessChanceAfterHint = 0.5;
 
-    private Dictionary<string, Card> _cards = new(StringComparer.Ordinal);
-    private Dictionary<string, TopicAnswers> _answers = new(StringComparer.Ordinal);
+    private Dictionary<string, Card> _cards = [with(StringComparer.Ordinal)];
+    private Dictionary<string, TopicAnswers> _answers = [with(StringComparer.Ordinal)];
     private Dictionary<(string Question, int Variant), DateOnly> _variantSeenOn = [];
-    private Dictionary<string, DateOnly> _seenOn = new(StringComparer.Ordinal);
-    private Dictionary<string, Mistake> _mistakes = new(StringComparer.Ordinal);
+    private Dictionary<string, DateOnly> _seenOn = [with(StringComparer.Ordinal)];
+    private Dictionary<string, Mistake> _mistakes = [with(StringComparer.Ordinal)];
     private Dictionary<(StudyActionKind, string), DateOnly> _lastActionDates = [];
     private Dictionary<(GapKind, string), StudyGap> _gaps = [];
     private SortedSet<DateOnly> _studiedOn = [];
@@ -92,9 +92,9 @@ public sealed class StudyProgress(Syllabus syllabus, Goal goal)
         _cards = new(_cards, StringComparer.Ordinal),
         _answers = new(_answers, StringComparer.Ordinal),
         _seenOn = new(_seenOn, StringComparer.Ordinal),
-        _variantSeenOn = new(_variantSeenOn),
-        _lastActionDates = new(_lastActionDates),
-        _gaps = new(_gaps),
+        _variantSeenOn = [with(_variantSeenOn)],
+        _lastActionDates = [with(_lastActionDates)],
+        _gaps = [with(_gaps)],
         _mistakes = new(_mistakes, StringComparer.Ordinal),
         _studiedOn = [.. _studiedOn],
         Pace = Pace.Copy(),

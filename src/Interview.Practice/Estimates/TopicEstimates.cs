@@ -26,7 +26,7 @@ public sealed class TopicEstimates
 
     private const int DaysUntilShakyIsDue = 2;
 
-    private Dictionary<string, Topic> _topics = new(StringComparer.Ordinal);
+    private Dictionary<string, Topic> _topics = [with(StringComparer.Ordinal)];
     private FadingTally _overall;
 
     /// <summary>The learner's chance over all topics.</summary>

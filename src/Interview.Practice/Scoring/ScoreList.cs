@@ -8,8 +8,8 @@ namespace Interview.Practice.Scoring;
 public sealed class ScoreList
 {
     private Dictionary<(ScoreKind Kind, string Id), ScoreRow> _rows = [];
-    private Dictionary<string, DateOnly> _lastAnsweredOn = new(StringComparer.Ordinal);
-    private Dictionary<string, DateTimeOffset> _shownAt = new(StringComparer.Ordinal);
+    private Dictionary<string, DateOnly> _lastAnsweredOn = [with(StringComparer.Ordinal)];
+    private Dictionary<string, DateTimeOffset> _shownAt = [with(StringComparer.Ordinal)];
     private Dictionary<Certainty, Score> _byConfidence = [];
 
     private ScoreList()
@@ -115,10 +115,10 @@ public sealed class ScoreList
 
     private ScoreList Copy() => new()
     {
-        _rows = new(_rows),
+        _rows = [with(_rows)],
         _lastAnsweredOn = new(_lastAnsweredOn, StringComparer.Ordinal),
         _shownAt = new(_shownAt, StringComparer.Ordinal),
-        _byConfidence = new(_byConfidence),
+        _byConfidence = [with(_byConfidence)],
         Trend = Trend,
     };
 

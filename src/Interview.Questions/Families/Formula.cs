@@ -1,4 +1,5 @@
 using System.Globalization;
+using Interview.Simulation.Formulas;
 using NCalc;
 
 namespace Interview.Questions.Families;
@@ -102,7 +103,7 @@ internal static class Formula
 
         // Converting a double to decimal keeps 15 digits. Converting an integer keeps them all.
         var isExactInteger = Math.Abs(power) <= MaxExact && double.IsInteger(power);
-        return isExactInteger ? (long)power : (decimal)power;
+        return isExactInteger ? (long)power : power.ToRoundedDecimal();
     }
 
     private static string DescribeError(Exception e) =>
@@ -115,6 +116,7 @@ internal static class Formula
         bool isTrue => isTrue ? "true" : "false",
         string text => text,
         double number when !double.IsFinite(number) || Math.Abs(number) > MaxDoubleResult => null,
+        double number => Text(number.ToRoundedDecimal()),
         IConvertible number => Math.Round(number.ToDecimal(CultureInfo.InvariantCulture), 10)
             .ToString("0.##########", CultureInfo.InvariantCulture),
         _ => null,

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Interview.Questions.Checking;
+using Interview.Simulation.Formulas;
 using Interview.Simulation.Scenarios;
 
 namespace Interview.Questions.Families;
@@ -27,7 +28,7 @@ internal sealed class VariantValues
     {
         if (!_varied.ContainsKey(name) && Fact(name) is FractionValue fraction)
         {
-            return (decimal)fraction.Number.ToDouble();
+            return fraction.Number.ToDouble().ToRoundedDecimal();
         }
 
         var text = Text(name);

@@ -33,7 +33,7 @@ internal sealed class WorkloadReader(MockDiagram diagram, FaultList faults)
         ["backlog"] = DesignRule.Blocked,
     };
 
-    private readonly Dictionary<Flow, FlowHints> _hints = new(ReferenceEqualityComparer.Instance);
+    private readonly Dictionary<Flow, FlowHints> _hints = [with(ReferenceEqualityComparer.Instance)];
     private readonly string[] _partNames = [.. diagram.Parts.Select(part => part.Name)];
     private YamlMap[] _flows = [];
 

@@ -11,7 +11,7 @@ internal sealed class ContentFiles<T>
 {
     private const string Extension = ".md";
 
-    private readonly OrderedDictionary<string, Lazy<ParsedFile>> _files = new(StringComparer.Ordinal);
+    private readonly OrderedDictionary<string, Lazy<ParsedFile>> _files = [with(StringComparer.Ordinal)];
     private readonly Lazy<ImmutableArray<ParsedFile>> _all;
 
     public ContentFiles(ContentFolders folders, string folder, Func<string, BankFile, T> parse)

@@ -114,7 +114,7 @@ public sealed class Registers(
         return null;
     }
 
-    private static Register<T> Unknown<T>() => new([], FrozenDictionary<string, T>.Empty, IsWhole: false);
+    private static Register<T> Unknown<T>() => new([], [], IsWhole: false);
 
     private ScenarioStory? FindStory(IScenario scenario) => stories.FirstOrDefault(story => story.Slug == scenario.Id);
 

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using Interview.Questions.Checking;
 using Interview.Questions.Stories;
+using Interview.Simulation.Formulas;
 using Interview.Simulation.Scenarios;
 
 namespace Interview.Questions.Runs;
@@ -38,10 +39,14 @@ public sealed record ScenarioSetup(string Link) : RunSetup
     private static object ToValue(FactValue value) => value switch
     {
         YesNoValue answer => answer.IsYes,
-        FractionValue fraction => decimal.CreateSaturating(fraction.Number.ToDouble()),
-        DecimalValue number => decimal.CreateSaturating(number.Number),
+        FractionValue fraction => ToDecimal(fraction.Number.ToDouble()),
+        DecimalValue number => ToDecimal(number.Number),
         _ => Parse(value.Text),
     };
+
+    /// <summary>A fact can be far beyond a decimal's range, such as the time between two false alarms.</summary>
+    private static decimal ToDecimal(double number) =>
+        Math.Abs(number) < 1e28 ? number.ToRoundedDecimal() : decimal.CreateSaturating(number);
 
     private static object Parse(string text) =>
         decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) ? number : text;

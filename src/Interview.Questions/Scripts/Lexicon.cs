@@ -8,7 +8,7 @@ public sealed class Lexicon
 {
     private const int MaxTermWords = 3;
 
-    private readonly Dictionary<string, string[]> _replacements = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, string[]> _replacements = [with(StringComparer.Ordinal)];
 
     public Lexicon(string synonyms, WordVectors vectors)
     {

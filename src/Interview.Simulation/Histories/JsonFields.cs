@@ -10,7 +10,7 @@ internal sealed class JsonFields
     private static readonly string[] KnownKeys =
         ["client", "call", "return", "do", "key", "value", "expected", "result", "failed"];
 
-    private readonly Dictionary<string, (string Text, int At)> _fields = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, (string Text, int At)> _fields = [with(StringComparer.Ordinal)];
     private readonly byte[] _line;
     private readonly int _lineNumber;
     private int _end;

@@ -12,11 +12,11 @@ internal sealed class LocalNames(IEnumerable<string> counters)
 {
     public const string RowCount = ":rowcount";
 
-    private readonly HashSet<string> _names = new(StringComparer.Ordinal);
-    private readonly HashSet<string> _neverNull = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _names = [with(StringComparer.Ordinal)];
+    private readonly HashSet<string> _neverNull = [with(StringComparer.Ordinal)];
 
     /// <summary>The locals that a query sets to something other than the column's value.</summary>
-    public Dictionary<string, UnknownValue> Unknown { get; } = new(StringComparer.Ordinal);
+    public Dictionary<string, UnknownValue> Unknown { get; } = [with(StringComparer.Ordinal)];
 
     /// <summary>Whether a <c>SELECT *</c> has set locals whose names aren't known yet.</summary>
     public bool HasAllColumns { get; set; }

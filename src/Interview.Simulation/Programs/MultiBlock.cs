@@ -3,7 +3,7 @@ namespace Interview.Simulation.Programs;
 /// <summary>Validates the commands between <c>MULTI</c> and <c>EXEC</c>, which Redis only queues.</summary>
 internal sealed class MultiBlock(LineReader line, int at, Sequence<(int Id, bool IsTrue)> decisions)
 {
-    private readonly HashSet<string> _queuedLocals = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _queuedLocals = [with(StringComparer.Ordinal)];
 
     public FormatException MissingExec => line.Fault(at, "this MULTI has no EXEC in its block.");
 

@@ -5,7 +5,7 @@ internal sealed class TextRules
 {
     private const string NoOrder = "Texts, dates, and now() have no order here, so only = and != can compare them.";
 
-    private readonly HashSet<string> _textNames = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _textNames = [with(StringComparer.Ordinal)];
 
     /// <summary>Finds every name that a text can reach.</summary>
     public TextRules(ConcurrentProgram program)

@@ -5,9 +5,9 @@ namespace Interview.Simulation.Programs;
 /// <summary>Validates one thread. An <c>if</c> can't skip a mutex, so the held ones are always known.</summary>
 internal sealed class ThreadRules(ConcurrentProgram program, int thread)
 {
-    private readonly HashSet<string> _locals = new(StringComparer.Ordinal);
-    private readonly HashSet<string> _heldMutexes = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, string> _readFrom = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _locals = [with(StringComparer.Ordinal)];
+    private readonly HashSet<string> _heldMutexes = [with(StringComparer.Ordinal)];
+    private readonly Dictionary<string, string> _readFrom = [with(StringComparer.Ordinal)];
     private readonly TransactionTracker _transaction = new();
     private readonly TextRules? _texts = program.IsTyped ? new TextRules(program) : null;
     private bool _hasClaim;

@@ -10,7 +10,7 @@ namespace Interview.Simulation.Races;
 internal sealed class RaceRunBuilder(IScenario scenario, Settings settings, ulong seed, RaceProgram program)
 {
     private readonly RunBuilder _run = new(scenario, settings, seed);
-    private readonly Dictionary<string, Sequence<int>> _witnesses = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, Sequence<int>> _witnesses = [with(StringComparer.Ordinal)];
     private string? _violation;
 
     private IReadOnlyList<RaceEnding> Endings => field ??= RaceEnding.ListAll(program);

@@ -9,8 +9,8 @@ namespace Interview.Simulation.Scenarios;
 /// </summary>
 internal sealed class RunBuilder(IScenario scenario, Settings settings, ulong seed)
 {
-    private readonly Dictionary<string, Fact> _facts = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, InvariantVerdict> _verdicts = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, Fact> _facts = [with(StringComparer.Ordinal)];
+    private readonly Dictionary<string, InvariantVerdict> _verdicts = [with(StringComparer.Ordinal)];
     private object? _result;
 
     /// <summary>Sets the value of a fact that the scenario declares.</summary>

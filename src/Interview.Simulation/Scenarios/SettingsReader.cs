@@ -9,8 +9,8 @@ internal sealed class SettingsReader(IScenario scenario, SettingWords? words)
 {
     private const int MaxQuotedLength = 40;
 
-    private readonly Dictionary<string, string> _given = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, int> _wholeNumbers = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, string> _given = [with(StringComparer.Ordinal)];
+    private readonly Dictionary<string, int> _wholeNumbers = [with(StringComparer.Ordinal)];
     private readonly ImmutableArray<string>.Builder _notices = ImmutableArray.CreateBuilder<string>();
 
     public SettingsReading Read(IEnumerable<KeyValuePair<string, string>> given)

@@ -8,7 +8,7 @@ namespace Interview.Simulation.Tests.Scenarios;
 public sealed class EveryScenarioTests
 {
     private static readonly Dictionary<string, (Settings Settings, ScenarioRun Run)[]> Known =
-        new(StringComparer.Ordinal);
+        [with(StringComparer.Ordinal)];
 
     public static TheoryData<string> Ids => [.. ScenarioCatalog.All.Select(scenario => scenario.Id)];
 

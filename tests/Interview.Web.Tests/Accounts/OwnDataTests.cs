@@ -20,7 +20,7 @@ public sealed class OwnDataTests(App app) : IClassFixture<App>
         await _browser.Answer(Question, ("answer", "0"));
         var email = await _browser.Register();
 
-        var data = JsonDocument.Parse(await _browser.GetStringAsync(Address("/account/data.json"), Cancel)).RootElement;
+        var data = JsonElement.Parse(await _browser.GetStringAsync(Address("/account/data.json"), Cancel));
 
         var answer = Assert.Single(data.GetProperty("answers").EnumerateArray());
         var account = Assert.Single(data.GetProperty("account").EnumerateArray());

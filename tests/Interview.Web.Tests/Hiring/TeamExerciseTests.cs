@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using AngleSharp.Html.Dom;
 using Interview.Data.Sessions;
 using Interview.Data.Teams.Assessing;

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using Interview.Architecture.Tests;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Tests.Databases;

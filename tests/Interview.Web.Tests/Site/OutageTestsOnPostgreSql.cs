@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using Interview.Data.Tests.Databases;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;

@@ -19,7 +19,7 @@ public sealed class JsonLinesTests
             scopeProvider: null,
             output);
 
-        var line = JsonDocument.Parse(Assert.Single(output.ToString().TrimEnd().Split('\n'))).RootElement;
+        var line = JsonElement.Parse(Assert.Single(output.ToString().TrimEnd().Split('\n')));
         Assert.Equal("Warning", line.GetProperty("level").GetString());
         Assert.Equal("Tested", line.GetProperty("event").GetString());
         Assert.Equal("a \"text\"", line.GetProperty("message").GetString());

@@ -22,7 +22,7 @@ internal sealed class RevocationReplay
     private readonly List<string> _reapplied = [];
     private readonly List<string> _warnings = [];
     private readonly List<string> _subjects = [];
-    private readonly HashSet<string> _unreadSubjects = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _unreadSubjects = [with(StringComparer.Ordinal)];
     private Dictionary<Guid, TeamSnapshot> _oldTeams = [];
     private DeletionReplay _deletions = DeletionReplay.Empty;
     private MessageSnapshot _oldMessages = MessageSnapshot.Unknown;

@@ -79,7 +79,7 @@ public sealed class CandidateQuestionSelector(QuestionSnapshots questions)
     {
         if (withVariants.Count == 0)
         {
-            return new Dictionary<string, ulong>(StringComparer.Ordinal);
+            return [];
         }
 
         var usedSeeds = await LoadUsedSeeds(db, assessment, withVariants, cancel);

@@ -6,21 +6,23 @@ namespace Interview.Data.Teams.Members;
 internal static class CompanyDomain
 {
     /// <summary>Anyone can get an address at these domains, so they don't identify a company.</summary>
-    private static readonly HashSet<string> PublicDomains = new(StringComparer.Ordinal)
-    {
+    private static readonly HashSet<string> PublicDomains =
+    [
+        with(StringComparer.Ordinal),
         "126.com", "163.com", "att.net", "bigpond.com", "bk.ru", "btinternet.com", "comcast.net", "duck.com",
         "fastmail.com", "foxmail.com", "free.fr", "freenet.de", "gmail.com", "googlemail.com", "hanmail.net", "hey.com",
         "icloud.com", "inbox.ru", "laposte.net", "libero.it", "list.ru", "mac.com", "mail.com", "mail.ru", "me.com",
         "msn.com", "naver.com", "orange.fr", "pm.me", "privaterelay.appleid.com", "proton.me", "protonmail.com",
         "qq.com", "rambler.ru", "rediffmail.com", "sbcglobal.net", "seznam.cz", "sfr.fr", "t-online.de", "tuta.com",
         "tutanota.com", "verizon.net", "wanadoo.fr", "web.de", "wp.pl", "ymail.com", "zoho.com",
-    };
+    ];
 
     /// <summary>Public providers with domains in many countries, such as <c>yahoo.co.uk</c>.</summary>
-    private static readonly HashSet<string> PublicProviderNames = new(StringComparer.Ordinal)
-    {
+    private static readonly HashSet<string> PublicProviderNames =
+    [
+        with(StringComparer.Ordinal),
         "aol", "gmx", "hotmail", "live", "outlook", "yahoo", "yandex",
-    };
+    ];
 
     private static readonly IdnMapping Idn = new() { UseStd3AsciiRules = true };
 

@@ -16,7 +16,7 @@ internal sealed class SnapshotBuilder
 
     private readonly SetDefinition _definition;
     private readonly List<SetFault> _faults = [];
-    private readonly HashSet<string> _fixedGroups = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _fixedGroups = [with(StringComparer.Ordinal)];
     private readonly List<(DrawnPart Draw, HashSet<string> Groups)> _draws = [];
 
     private SnapshotBuilder(SetDefinition definition, IEnumerable<Question> questions)

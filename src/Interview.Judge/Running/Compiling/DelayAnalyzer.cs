@@ -11,8 +11,8 @@ namespace Interview.Judge.Running.Compiling;
 internal sealed partial class DelayAnalyzer
 {
     private readonly List<(string Name, Expression Value)> _flows = [];
-    private readonly HashSet<string> _followed = new(StringComparer.Ordinal);
-    private readonly HashSet<Node> _calls = new(ReferenceEqualityComparer.Instance);
+    private readonly HashSet<string> _followed = [with(StringComparer.Ordinal)];
+    private readonly HashSet<Node> _calls = [with(ReferenceEqualityComparer.Instance)];
 
     [GeneratedRegex(
         "(sleep|wait|delay|jitter|backoff|pause|timeout|timer)$",

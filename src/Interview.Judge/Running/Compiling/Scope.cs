@@ -5,9 +5,9 @@ namespace Interview.Judge.Running.Compiling;
 /// <summary>The variables of one routine. Names are resolved only after the whole module has been read.</summary>
 internal sealed class Scope(RoutineKind kind, Scope? outer)
 {
-    private readonly Dictionary<string, int> _own = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, int> _captured = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, bool> _isGlobal = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, int> _own = [with(StringComparer.Ordinal)];
+    private readonly Dictionary<string, int> _captured = [with(StringComparer.Ordinal)];
+    private readonly Dictionary<string, bool> _isGlobal = [with(StringComparer.Ordinal)];
 
     public List<string> Variables { get; } = [];
 

@@ -11,7 +11,7 @@ internal sealed class ValuePool(Budget budget)
     private const int BytesPerDefinition = 256;
 
     private readonly List<object> _entries = [];
-    private readonly Dictionary<string, Value> _texts = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, Value> _texts = [with(StringComparer.Ordinal)];
     private readonly Dictionary<long, Value> _floats = [];
     private readonly Dictionary<BigInteger, Value> _ints = [];
     private long _bytes;

@@ -5,7 +5,7 @@ namespace Interview.Playback.Narrators.Clusters;
 
 internal sealed class LockOrderNarrator : ClusterSceneNarrator
 {
-    private readonly Dictionary<string, string> _holders = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, string> _holders = [with(StringComparer.Ordinal)];
 
     protected override string[] Hues => ["T1", "T2"];
 

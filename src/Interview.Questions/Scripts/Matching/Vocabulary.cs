@@ -9,7 +9,7 @@ public sealed class Vocabulary
     private const int MinTypoLength = 4;
 
     private readonly WordVectors _vectors;
-    private readonly Dictionary<string, string> _synonyms = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, string> _synonyms = [with(StringComparer.Ordinal)];
 
     /// <summary>The correctly spelled words, most frequent first.</summary>
     private readonly string[] _knownWords;

@@ -15,7 +15,7 @@ public sealed partial class WordVectors
     private const int EntrySize = sizeof(float) + Size;
     private const int MaxPieceLength = 20;
 
-    private readonly Dictionary<string, int> _entryOffsets = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, int> _entryOffsets = [with(StringComparer.Ordinal)];
     private readonly byte[] _file;
 
     private WordVectors(byte[] file)

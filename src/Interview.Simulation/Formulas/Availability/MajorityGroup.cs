@@ -70,12 +70,13 @@ public sealed record MajorityGroup
         {
             var ways = Combinations.Count(Nodes, up);
             var term = (double)ways * Math.Pow(chance, up) * Math.Pow(1 - chance, Nodes - up);
+            var failure = 1 - chance.ToRoundedDecimal();
             sum += term;
             steps.Add(new FormulaStep(
                 $"The chance that exactly {up} of {Nodes} {(up == 1 ? "is" : "are")} up.",
                 string.Create(
                     CultureInfo.InvariantCulture,
-                    $"C({Nodes}, {up}) * {chance}^{up} * {1 - (decimal)chance}^{Nodes - up} = {term:0.0000000000}")));
+                    $"C({Nodes}, {up}) * {chance}^{up} * {failure}^{Nodes - up} = {term:0.0000000000}")));
         }
 
         steps.Add(new FormulaStep(

@@ -17,7 +17,7 @@ internal sealed class EventPairs
     private readonly bool _hasKeys;
     private readonly bool _hasAdds;
     private readonly Dictionary<string, (int Operation, long Call, HistoryEvent Event)> _pendingByProcess =
-        new(StringComparer.Ordinal);
+        [with(StringComparer.Ordinal)];
 
     private readonly List<Operation<Request, string>> _operations = [];
 

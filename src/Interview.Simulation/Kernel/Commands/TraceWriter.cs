@@ -9,7 +9,7 @@ namespace Interview.Simulation.Kernel.Commands;
 internal sealed class TraceWriter(ImmutableArray<Lane> lanes)
 {
     private readonly TraceBuilder _trace = new(lanes);
-    private readonly Dictionary<string, int> _sendEvents = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, int> _sendEvents = [with(StringComparer.Ordinal)];
     private readonly Dictionary<(int Lane, string Variable), string> _recordedValues = [];
     private readonly bool[] _hasEvents = new bool[lanes.Length];
     private Func<int, IEnumerable<StateChange>> _getVariables = _ => [];

@@ -12,7 +12,7 @@ internal sealed class FieldComparer
     private const int MaxDepth = 64;
 
     /// <summary>The objects currently being compared, to detect cycles.</summary>
-    private readonly HashSet<object> _inProgress = new(ReferenceEqualityComparer.Instance);
+    private readonly HashSet<object> _inProgress = [with(ReferenceEqualityComparer.Instance)];
 
     private FieldComparer()
     {

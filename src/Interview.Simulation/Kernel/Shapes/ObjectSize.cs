@@ -31,7 +31,7 @@ internal static class ObjectSize
         var bytes = 0L;
         if (!TryAddUntracked(boxed, ref bytes, depth: 0))
         {
-            bytes = Walk(boxed, new(ReferenceEqualityComparer.Instance), ConstantsOf(owner, constant));
+            bytes = Walk(boxed, [with(ReferenceEqualityComparer.Instance)], ConstantsOf(owner, constant));
         }
 
         return (int)Math.Min(bytes, int.MaxValue / 2);
@@ -42,7 +42,7 @@ internal static class ObjectSize
     {
         if (!Constants.TryGetValue(owner, out var known))
         {
-            known = new(ReferenceEqualityComparer.Instance);
+            known = [with(ReferenceEqualityComparer.Instance)];
             Walk(constant(owner), known, skipped: []);
             Constants.AddOrUpdate(owner, known);
         }

@@ -11,7 +11,7 @@ internal sealed class InsertedRows : ITableModel
     private readonly List<SqlRow> _rows;
     private readonly int _uniqueCount;
     private readonly List<(SqlRow Row, RowKey Key, string Marker)> _markers = [];
-    private readonly Dictionary<SqlCommand, List<string>> _inserted = new(ReferenceEqualityComparer.Instance);
+    private readonly Dictionary<SqlCommand, List<string>> _inserted = [with(ReferenceEqualityComparer.Instance)];
 
     public InsertedRows(
         SqlTable table, VariableNames names, List<string> assumptions, Func<SqlCommand, string, FormatException> fail)

@@ -7,8 +7,8 @@ namespace Interview.Simulation.Programs.Sql;
 /// </remarks>
 internal sealed class SqlSchema
 {
-    private readonly OrderedDictionary<string, SqlTable> _tables = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, ITableModel> _models = new(StringComparer.Ordinal);
+    private readonly OrderedDictionary<string, SqlTable> _tables = [with(StringComparer.Ordinal)];
+    private readonly Dictionary<string, ITableModel> _models = [with(StringComparer.Ordinal)];
 
     /// <summary>Whether the program uses syntax that only MySQL has, so that a plain BEGIN is MySQL's, too.</summary>
     public bool IsMySql { get; init; }

@@ -15,7 +15,7 @@ internal sealed class SqlTable(string name)
     /// <summary>The columns that a sequence fills.</summary>
     public List<string> GeneratedColumns { get; } = [];
 
-    public Dictionary<string, SqlValue> Defaults { get; } = new(StringComparer.Ordinal);
+    public Dictionary<string, SqlValue> Defaults { get; } = [with(StringComparer.Ordinal)];
 
     /// <summary>The rows that exist before any client starts.</summary>
     public List<SqlRow> Rows { get; } = [];
@@ -110,10 +110,10 @@ internal sealed class SqlTable(string name)
 /// <summary>A row that a program starts with, or that a client inserts.</summary>
 internal sealed class SqlRow
 {
-    public OrderedDictionary<string, SqlValue> Values { get; } = new(StringComparer.Ordinal);
+    public OrderedDictionary<string, SqlValue> Values { get; } = [with(StringComparer.Ordinal)];
 
     /// <summary>The declared variables that stand for its columns, by column.</summary>
-    public OrderedDictionary<string, SharedVariable> Declared { get; } = new(StringComparer.Ordinal);
+    public OrderedDictionary<string, SharedVariable> Declared { get; } = [with(StringComparer.Ordinal)];
 
     public string? GetConstant(string column) => Values.GetValueOrDefault(column)?.Constant;
 

@@ -30,8 +30,8 @@ internal sealed class PaxosSandbox(SandboxPlan plan, SandboxRun run) : SandboxSy
     {
         var other = (PaxosSandbox)source;
         _slots = Array.ConvertAll(other._slots, slots => slots.ToList());
-        _accepted = new(other._accepted);
-        _chosen = new(other._chosen);
+        _accepted = [with(other._accepted)];
+        _chosen = [with(other._chosen)];
     }
 
     public override void Start(int self)

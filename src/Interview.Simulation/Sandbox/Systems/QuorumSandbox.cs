@@ -34,7 +34,7 @@ internal sealed class QuorumSandbox(SandboxPlan plan, SandboxRun run) : SandboxS
         var other = (QuorumSandbox)source;
         other._servers.CopyTo(_servers, 0);
         _clients = Array.ConvertAll(other._clients, client => client.Clone());
-        _versions = new(other._versions);
+        _versions = [with(other._versions)];
         _latest = other._latest;
         _saved = other._saved;
     }

@@ -32,7 +32,7 @@ internal sealed partial class RaftSandbox(SandboxPlan plan, SandboxRun run) : Sa
         var other = (RaftSandbox)source;
         other._servers.CopyTo(_servers, 0);
         _clients = Array.ConvertAll(other._clients, client => client.Clone());
-        _leadersByTerm = new(other._leadersByTerm);
+        _leadersByTerm = [with(other._leadersByTerm)];
         _latestTerm = other._latestTerm;
         _committedValue = other._committedValue;
         _commitIndex = other._commitIndex;

@@ -12,7 +12,7 @@ internal sealed partial class EmbedCustomization
     public const int MaxNameLength = 16;
     public const int MaxNoteLength = 160;
 
-    private readonly Dictionary<string, string> _replacements = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, string> _replacements = [with(StringComparer.Ordinal)];
     private readonly List<string> _notices = [];
 
     /// <summary>Parses the customization. Invalid values are ignored and reported as notices.</summary>

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Interviews.Room;
 

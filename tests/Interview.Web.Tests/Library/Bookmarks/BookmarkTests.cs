@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using Interview.Data.Bookmarks;
 using Interview.Web.Library.Search;
 using Interview.Web.Tests.Accounts;

@@ -15,7 +15,7 @@ internal class OperatedApp : App
 {
     public const string Operator = "operator@example.org";
 
-    public Dictionary<string, string> Settings { get; } = new(StringComparer.Ordinal);
+    public Dictionary<string, string> Settings { get; } = [with(StringComparer.Ordinal)];
 
     /// <summary>Refreshes the site monitor, which normally runs every ten seconds.</summary>
     public Task RefreshMonitor() =>

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using Interview.Data.Learning;
 using Interview.Data.Sessions;
 using Interview.Practice;

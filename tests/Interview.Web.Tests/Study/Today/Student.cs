@@ -21,7 +21,7 @@ namespace Interview.Web.Tests.Study.Today;
 internal sealed class Student(IServiceProvider services, Guid user)
 {
     private readonly QuizSessions _sessions = services.GetRequiredService<QuizSessions>();
-    private readonly HashSet<string> _seen = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _seen = [with(StringComparer.Ordinal)];
     private int _asked;
 
     public Guid User => user;

@@ -16,8 +16,8 @@ internal sealed class SimulatedCohort
 
     private readonly IReadOnlyList<Draw> _draws;
     private readonly Random _random;
-    private readonly Dictionary<Question, double> _difficulty = new(ReferenceEqualityComparer.Instance);
-    private readonly Dictionary<Question, (int Count, double Sum)> _seen = new(ReferenceEqualityComparer.Instance);
+    private readonly Dictionary<Question, double> _difficulty = [with(ReferenceEqualityComparer.Instance)];
+    private readonly Dictionary<Question, (int Count, double Sum)> _seen = [with(ReferenceEqualityComparer.Instance)];
 
     /// <summary>Gives each question its difficulty.</summary>
     /// <param name="spread">The standard deviation of difficulty among the questions of one draw.</param>

@@ -28,8 +28,8 @@ internal sealed class SimulatedLearner(string kind, int seed)
     private readonly Random _random = new(seed);
     private readonly List<DayAnswer> _answers = [];
     private readonly List<StudyAction> _actions = [];
-    private readonly HashSet<string> _seen = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, bool> _isStrongTopic = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _seen = [with(StringComparer.Ordinal)];
+    private readonly Dictionary<string, bool> _isStrongTopic = [with(StringComparer.Ordinal)];
 
     public static string[] Kinds { get; } =
         [Guesser, Parrot, "35% right", "60% right", "85% right", Diligent, Uneven, Improving];

@@ -11,8 +11,8 @@ namespace Interview.Web.Hiring.Sets.Files;
 /// <param name="known">The ids of the team's questions.</param>
 internal sealed class FolderQuestionReader(OwnQuestions own, ImmutableHashSet<string> known)
 {
-    private readonly Dictionary<string, string> _idsByPath = new(StringComparer.OrdinalIgnoreCase);
-    private readonly HashSet<string> _claimedIds = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, string> _idsByPath = [with(StringComparer.OrdinalIgnoreCase)];
+    private readonly HashSet<string> _claimedIds = [with(StringComparer.Ordinal)];
     private readonly List<Question> _questions = [];
     private readonly List<string> _problems = [];
     private Queue<string>? _newIds;

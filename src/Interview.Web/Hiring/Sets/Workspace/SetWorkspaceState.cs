@@ -53,7 +53,7 @@ internal sealed class SetWorkspaceState(
     public RowSelection Selection { get; } = new();
 
     /// <summary>The latest pane of each question that was opened, by its ID. A pane saves its own edits.</summary>
-    public Dictionary<string, QuestionPane> Panes { get; } = new(StringComparer.Ordinal);
+    public Dictionary<string, QuestionPane> Panes { get; } = [with(StringComparer.Ordinal)];
 
     /// <summary>Whether everything is stored. That's unknown until the browser has said what it keeps.</summary>
     public bool IsSaved =>

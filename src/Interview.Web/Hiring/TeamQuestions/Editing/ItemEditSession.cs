@@ -10,7 +10,7 @@ namespace Interview.Web.Hiring.TeamQuestions.Editing;
 /// <summary>Saves a member's edits to a team's question in order, and never over text that they haven't seen.</summary>
 internal sealed class ItemEditSession(TeamItems items, ItemAutosave autosave, DraftChecker checker, TimeProvider time)
 {
-    private readonly HashSet<string> _seenHashes = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _seenHashes = [with(StringComparer.Ordinal)];
     private Guid _user;
     private Guid _team;
     private string _basis = "";

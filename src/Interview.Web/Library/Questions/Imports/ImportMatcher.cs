@@ -18,7 +18,7 @@ namespace Interview.Web.Library.Questions.Imports;
 internal sealed class ImportMatcher(OwnQuestions parser, IEnumerable<TeamItem> items, IReadOnlySet<string> columnParts)
 {
     private readonly List<TeamItem> _items = [.. items];
-    private readonly HashSet<string> _matchedIds = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _matchedIds = [with(StringComparer.Ordinal)];
     private readonly Dictionary<ImportRow, Question?[]> _conversions = [];
 
     public void Match(IReadOnlyList<ImportRow> rows, CancellationToken cancel)

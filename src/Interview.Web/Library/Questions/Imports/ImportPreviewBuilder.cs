@@ -15,7 +15,7 @@ internal sealed class ImportPreviewBuilder(OwnQuestions parser, ImportFile file,
     private readonly List<ImportRow> _rows = [];
     private readonly List<UnusedText> _unused = [];
     private readonly List<Note> _notes = [.. import.Notes];
-    private readonly HashSet<string> _seenHashes = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _seenHashes = [with(StringComparer.Ordinal)];
 
     public ImportPreview Build(CancellationToken cancel)
     {

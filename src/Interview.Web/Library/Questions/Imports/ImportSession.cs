@@ -12,7 +12,7 @@ public sealed class ImportSession
     internal string? Text { get; set; } = "";
 
     /// <summary>The choices by <see cref="ImportRow.Key"/>, so that they survive edits to other questions.</summary>
-    internal Dictionary<string, ImportChoice> Choices { get; set; } = new(StringComparer.Ordinal);
+    internal Dictionary<string, ImportChoice> Choices { get; set; } = [with(StringComparer.Ordinal)];
 
     /// <summary>Whether reading the same source again may give another result.</summary>
     internal bool IsStale { get; set; }

@@ -13,18 +13,18 @@ namespace Interview.Web.Tests.Study.Progress.Agreement;
 /// </summary>
 internal sealed class LearnerModel
 {
-    private readonly Dictionary<string, bool> _isCorrect = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, bool> _isCorrect = [with(StringComparer.Ordinal)];
     private readonly List<(DateOnly Day, string Topic)> _answers = [];
     private readonly Dictionary<(string Question, string Prompt), DateOnly> _seenOn = [];
     private readonly TopicEstimates _estimates = new();
-    private readonly HashSet<string> _lastMissedInQuiz = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, DateOnly> _markedOn = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _lastMissedInQuiz = [with(StringComparer.Ordinal)];
+    private readonly Dictionary<string, DateOnly> _markedOn = [with(StringComparer.Ordinal)];
 
     public DayList MorningList { get; set; } = new(default, []);
 
     public List<ExpectedSession> Sessions { get; } = [];
 
-    public HashSet<string> DoneExercises { get; } = new(StringComparer.Ordinal);
+    public HashSet<string> DoneExercises { get; } = [with(StringComparer.Ordinal)];
 
     public IEnumerable<string> Correct => _isCorrect.Keys.Where(question => _isCorrect[question]);
 
