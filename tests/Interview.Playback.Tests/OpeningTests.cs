@@ -58,6 +58,17 @@ public sealed class OpeningTests
     }
 
     [Theory]
+    [InlineData("outbox-relay", "A lower ID can commit after the relay has moved past it.")]
+    [InlineData("failover-loss", "Promoting R2 loses confirmed writes.")]
+    [InlineData("lease-and-fence", "The lease still expires before A writes.")]
+    public void A_challenge_starts_on_the_failure_that_its_goal_describes(string id, string hint)
+    {
+        var widget = CreateWidget(id);
+
+        Assert.Equal(hint, CreateFrame(widget, widget.Challenges[0].Setup).ChallengeHints[0]);
+    }
+
+    [Theory]
     [InlineData("quorum", "n=7", "/sandbox?system=quorum&servers=7")]
     [InlineData("quorum", "n=2", "/sandbox?system=quorum")]
     [InlineData("two-phase-commit", "n=3", "/sandbox?system=commit&servers=4")]

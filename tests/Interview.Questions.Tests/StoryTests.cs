@@ -290,6 +290,9 @@ public sealed class StoryTests : IDisposable
     [InlineData("w=2&r=2", "w=9", "w was 9")]
     [InlineData("invariant: read-sees-write", "fact: weather", "The scenario has no fact \"weather\".")]
     [InlineData("[w, r]", "[w, x]", "The scenario has no setting \"x\".")]
+    [InlineData("[w, r]", "[w=2, r]", null)]
+    [InlineData("[w, r]", "[w=2, r=2]", "\"fresh\" is solved from the start.")]
+    [InlineData("[w, r]", "[w=99, r]", "w was 99")]
     [InlineData("id: fresh", "id: Very fresh", "is invalid or already in use.")]
     [InlineData("r: Reads", "x: Reads", "\"x\" under controls isn't a setting.")]
     public void Lint_checks_controls_and_challenges(string good, string bad, string? problem)

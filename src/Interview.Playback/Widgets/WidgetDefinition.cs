@@ -61,8 +61,9 @@ public sealed class WidgetDefinition
             main.AddRange(Scenario.Parameters.Take(DefaultMainControls));
         }
 
-        // The controls must offer each value in the presets, the defaults (an empty query), and the solutions.
+        // The controls must offer each value in the presets, the defaults (an empty query), and the challenges.
         var required = Presets.Select(preset => preset.Query).Append("")
+            .Concat(Challenges.Select(challenge => challenge.Setup))
             .Select(query => Settings.Read(Scenario, query).Settings)
             .Concat(Challenges.Select(challenge => challenge.Solution))
             .ToList();

@@ -24,12 +24,15 @@ public sealed record Challenge(
     /// <summary>What the solution selects in the picture.</summary>
     public string SolutionSelection { get; init; } = "";
 
-    /// <summary>The fixed settings as a query.</summary>
-    public string Setup =>
-        string.Join('&', FixedSettings.Select(setting => $"{setting.Name}={Solution.Text(setting.Name)}"));
+    /// <summary>The fixed settings and the starting values, as a query.</summary>
+    public string Setup => string.Join(
+        '&', FixedSettings.Select(setting => $"{setting.Name}={Solution.Text(setting.Name)}").Concat(StartingValues));
+
+    /// <summary>The free settings that don't start at their defaults, each as <c>setting=value</c>.</summary>
+    internal ImmutableArray<string> StartingValues { get; init; } = [];
 
     /// <summary>Describes the first unmet requirement, or returns null if the challenge is solved.</summary>
-    /// <remarks>The hint is empty until the settings match <see cref="Setup"/>, which one click applies.</remarks>
+    /// <remarks>The hint is empty until the fixed settings match. One click applies <see cref="Setup"/>.</remarks>
     /// <param name="settings">The learner's settings.</param>
     /// <param name="run">Runs the scenario.</param>
     /// <param name="selection">What the learner selected in the picture.</param>

@@ -46,7 +46,8 @@ internal sealed class ChallengeReader(IScenario scenario, FaultList faults)
             faults.Add(fields.LineOf("solution"), notice, "Correct the solution.");
         }
 
-        var free = fields.Texts("free").Select(name => FindParameter(name.Value, name.Line)).ToList();
+        var entries = fields.Texts("free").ToList();
+        var free = entries.Select(entry => ReadFreeSetting(entry.Value, entry.Line)).ToList();
         return new Challenge(
             fields.Text("id"),
             fields.Text("goal"),
@@ -57,7 +58,23 @@ internal sealed class ChallengeReader(IScenario scenario, FaultList faults)
             map.Line)
         {
             SolutionSelection = fields.OptionalText(Selected) ?? "",
+            StartingValues = [.. entries.Select(entry => entry.Value).Where(entry => entry.Contains('='))],
         };
+    }
+
+    /// <summary>Reads a name, which may have a starting value, as in <c>w=1</c>.</summary>
+    private Parameter? ReadFreeSetting(string entry, int line)
+    {
+        var parameter = FindParameter(entry.Split('=')[0], line);
+        if (parameter is not null && entry.Contains('='))
+        {
+            foreach (var notice in Settings.Read(scenario, entry).Notices)
+            {
+                faults.Add(line, notice, "Correct the starting value.");
+            }
+        }
+
+        return parameter;
     }
 
     private ChallengeCondition? ReadCondition(YamlMap map)
