@@ -103,6 +103,18 @@ public sealed class WidgetFitTests(Chromium chromium, AppProcess app) : BrowserT
         Assert.True((await Page.Locator(text).First.BoundingBoxAsync())!.Height > 1.3 * smallText.Height);
     }
 
+    [Theory]
+    [InlineData("outbox-relay?relay=by-number&transactions=3&crash=on", 1366, 650)]
+    [InlineData("lost-update?clients=4", 1920, 1080)]
+    public async Task A_long_race_keeps_its_ending_in_view(string link, int width, int height)
+    {
+        await Page.SetViewportSizeAsync(width, height);
+
+        await Open(link);
+
+        await Expect(Page.Locator(".race-ending strong")).ToBeInViewportAsync(new() { Ratio = 1 });
+    }
+
     [Fact]
     public async Task The_sandbox_fits_on_a_laptop()
     {

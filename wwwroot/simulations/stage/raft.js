@@ -26,6 +26,9 @@ const maxRunningMs = 30_000;
 /** A step of the story ends at most this long after its event. */
 const stepMs = 260;
 const minHeightWithLogs = 360;
+/** From the middle of a client to the middle of the label beside it, and from there to the next server. */
+const clientsLabelOffset = 76;
+const clientsLabelMargin = 32;
 
 /** @param {Picture} _picture @param {number} width */
 export const getMinHeight = (_picture, width) => (width < 600 ? 400 : 290);
@@ -163,6 +166,21 @@ function getTarget(picture, moment, { id, name, up }) {
 }
 
 /**
+ * In the corner, a server is right below the clients, so their label goes beside them if it fits.
+ * @param {Moment} moment @param {ReturnType<typeof layOut>} layout
+ * @returns {[number, number]}
+ */
+function placeClientsLabel({ members, nodes }, { put, r, isNarrow }) {
+  const [x, top] = put(members);
+  const [topServerX] = put(0);
+  if (x + clientsLabelOffset + clientsLabelMargin < topServerX - r) {
+    return [x + clientsLabelOffset, top + 4];
+  }
+
+  return [x, put(nodes.length - 1)[1] + (isNarrow ? 21 : 27)];
+}
+
+/**
  * @param {Picture} picture @param {number} now @param {import("./shapes.js").View & { state?: State }} view
  */
 export function draw(picture, now, view) {
@@ -181,10 +199,9 @@ export function draw(picture, now, view) {
   const layout = layOut(moment, w, h, hasLogs);
   const servers = moment.nodes.slice(0, moment.members);
   const size = 2 * layout.r + 10;
-  const [x, y] = layout.put(moment.nodes.length - 1);
   return [
     cluster(moment, layout, { isInert: true, caption: picture.logCaption, servers: picture.plan.servers }),
-    label([x, y + (layout.isNarrow ? 21 : 27)], "clients", { size: 12, fill: color.soft, halo: true }),
+    label(placeClientsLabel(moment, layout), "clients", { size: 12, fill: color.soft, halo: true }),
     ["g", {}, servers.map(({ name, up, look }) => saying(`${name}: ${up ? `${look.role}, ${look.label}` : "down"}`))],
     tapAreas(view, (takesFaults ? servers : []).map((server) => ({
       key: `server${server.id}`, target: getTarget(picture, moment, server), center: layout.put(server.id),
