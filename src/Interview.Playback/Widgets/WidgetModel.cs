@@ -24,6 +24,7 @@ public sealed class WidgetModel
         Frame = frame;
         PageUrl = $"/scenarios/{definition.Scenario.Id}";
         Query = settings.Query;
+        Lead = definition.Story?.Summary;
         Assumptions = definition.Story?.Assumptions;
         var offered = (presets ?? definition.Presets).Take(MaxPresets);
         Presets = [.. offered.Select(preset => preset with { Query = Read(preset).Query })];
@@ -60,6 +61,9 @@ public sealed class WidgetModel
     public string Query { get; init; } = "";
 
     public WidgetFrame Frame { get; }
+
+    /// <summary>The scenario's sentence that says who is who.</summary>
+    public string? Lead { get; }
 
     public string? Assumptions { get; }
 

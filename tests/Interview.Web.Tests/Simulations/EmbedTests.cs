@@ -54,6 +54,15 @@ public sealed class EmbedTests(App app)
     }
 
     [Fact]
+    public async Task A_frame_says_who_is_who()
+    {
+        var html = await _browser.GetStringAsync(new Uri("/embed/scenarios/paxos", UriKind.Relative), Cancel);
+
+        var lead = new HtmlParser().ParseDocument(html).QuerySelector(".widget-lead");
+        Assert.StartsWith("P1 proposes X and P2 proposes Y", lead?.TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_frame_is_the_same_for_someone_who_is_signed_in()
     {
         var before = await _browser.GetStringAsync(new Uri(Quorum, UriKind.Relative), Cancel);

@@ -12,6 +12,16 @@ public sealed class WidgetEndpointTests(App app)
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
+    [Theory]
+    [InlineData("/guides/consensus/paxos", true)]
+    [InlineData("/guides/load/hot-key", false)]
+    public async Task A_guides_widget_says_who_is_who_unless_it_has_the_guides_own_names(string path, bool hasLead)
+    {
+        var widget = (await _client.Page(path)).QuerySelector(".compact-widget")!;
+
+        Assert.Equal(hasLead, widget.QuerySelector(".widget-lead") is not null);
+    }
+
     // With W = 3 of N = 5, a read overlaps from R = 3. With one replica down, R = 5 fails.
     [Fact]
     public async Task A_sweep_returns_a_frame_for_each_change_in_order()

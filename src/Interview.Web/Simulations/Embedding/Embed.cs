@@ -34,7 +34,7 @@ public sealed class Embed
     /// <summary>
     /// The frame's height in pixels. The sandbox is taller, because phones show its logs below its servers.
     /// </summary>
-    public int Height => Scenario is null ? 720 : 620;
+    public int Height => Scenario is null ? 720 : 660;
 
     /// <summary>The page of this site that shows the same run.</summary>
     public string Page => Path + QueryString.Create(RunQuery);
