@@ -15,7 +15,7 @@ public sealed class PickedKindTests
     [Theory]
     [InlineData("1", 1, "Everything holds")]
     [InlineData("0,1", 0.5, "Everything holds and the work gets done, with 2 switched on; 1 would do.")]
-    [InlineData("0", 0, "Still broken: Storage never accepts")]
+    [InlineData("0", 0, "Requirement not met: “Storage never accepts")]
     public void The_fewest_that_hold_are_right_and_more_are_half_right(string set, double score, string finding)
     {
         var grade = _fix.Mark(set);

@@ -80,7 +80,7 @@ public sealed record FixQuestion : DrillQuestion
         }
 
         var broken = judgment.Broken
-            .Select(verdict => $"Still broken: {verdict.Invariant.Text} {verdict.Reason}")
+            .Select(verdict => $"{DescribeUnmet(verdict.Invariant.Text)} {verdict.Reason}")
             .Select(Phrases.Replace);
         var needed = judgment.Unmet.Select(unmet => $"Also needed: {unmet.Condition.Text}. It is {unmet.Value.Text}.");
         return Grade.Of(0, broken.Concat(needed));
@@ -90,7 +90,7 @@ public sealed record FixQuestion : DrillQuestion
     public ImmutableArray<RichText> Summarize(string response)
     {
         var broken = Drill.Judge(GetPicked(response)).Broken
-            .Select(verdict => RichText.Of(Phrases.Replace($"Still broken: {verdict.Invariant.Text}")))
+            .Select(verdict => RichText.Of(Phrases.Replace(DescribeUnmet(verdict.Invariant.Text))))
             .ToImmutableArray();
         return broken.IsEmpty ? Mark(response).Findings : broken;
     }
@@ -146,6 +146,9 @@ public sealed record FixQuestion : DrillQuestion
 
         return picks;
     }
+
+    /// <summary>Quotes an invariant, which would otherwise read as a statement of what happened.</summary>
+    private static string DescribeUnmet(string invariant) => $"Requirement not met: “{invariant}”";
 
     private ImmutableArray<int> GetPicked(string response)
     {

@@ -10,7 +10,7 @@ public sealed class DrillCardTests(DrillApp app) : IClassFixture<DrillApp>
 {
     [Theory]
     [InlineData("fix", "1", "Correct", "no smaller set of fixes works")]
-    [InlineData("fix", "0", "Not quite", "Still broken")]
+    [InlineData("fix", "0", "Not quite", "Requirement not met")]
     [InlineData("predict", "6", "Correct", "Orders that lose no update: 6")]
     [InlineData("predict", "15", "Not quite", "Correct answer: ")]
     [InlineData("history", "sequential", "Correct", "contradict each other")]

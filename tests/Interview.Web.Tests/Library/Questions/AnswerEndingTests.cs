@@ -37,7 +37,7 @@ public sealed class AnswerEndingTests(App app)
             await _browser.Submit("/questions/replication/drill-two-down-of-five", "main form", ("answer", "0"));
 
         var page = await response.Page();
-        Assert.StartsWith("Still broken: Every read", page.Read(".finding"), StringComparison.Ordinal);
+        Assert.StartsWith("Requirement not met: “Every read", page.Read(".finding"), StringComparison.Ordinal);
         Assert.Null(page.QuerySelector(".answer-idea, .why"));
     }
 
