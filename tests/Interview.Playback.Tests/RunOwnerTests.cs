@@ -11,7 +11,7 @@ public sealed class RunOwnerTests
     [InlineData("failures/last-server-standing", 1, false, "This fix", true)]
     [InlineData("failures/last-server-standing", 0, false, "The correct fix", true)]
     [InlineData("failures/a-username-given-out-twice", 1, true, "Your answer", true)]
-    [InlineData("replication/quorum-overlap", 1, true, "Your answer", true)]
+    [InlineData("replication/quorum-overlap", 1, true, "Your answer", false)]
     [InlineData("replication/quorum-overlap", 3, true, "What happens", false)]
     public void A_picture_is_an_answers_own_only_if_that_answer_decides_what_runs(
         string id, int option, bool isChosen, string label, bool isJoined)

@@ -33,7 +33,10 @@ public sealed record RunOwner(string Label, bool IsOpenAnswer)
             return OfFix(isChosen, tab.IsCorrect);
         }
 
-        return isChosen ? YourAnswer : new(tab.IsCorrect ? "The correct answer" : "This answer", IsOpenAnswer: true);
+        var label = tab.IsCorrect ? "The correct answer" : "This answer";
+
+        // A comparison starts with what happens, so a line would join the answer to the wrong half.
+        return new(isChosen ? YourAnswer.Label : label, IsOpenAnswer: !IsComparison(tab));
     }
 
     /// <summary>Gets the owner of a fix's own run.</summary>
@@ -59,7 +62,7 @@ public sealed record RunOwner(string Label, bool IsOpenAnswer)
             return false;
         }
 
-        if (tab.Run.Role != OptionRole.Prediction || (tab.Run.WhatIf is not null && !tab.IsCorrect))
+        if (tab.Run.Role != OptionRole.Prediction || IsComparison(tab))
         {
             return true;
         }
@@ -67,6 +70,8 @@ public sealed record RunOwner(string Label, bool IsOpenAnswer)
         var original = ListFingerprints(question.Run!.Original);
         return !ListFingerprints(tab.Run).SequenceEqual(original, StringComparer.Ordinal);
     }
+
+    private static bool IsComparison(AnswerTab tab) => tab.Run!.WhatIf is not null && !tab.IsCorrect;
 
     private static bool IsFix(Question question, AnswerTab tab) =>
         question is ChoiceQuestion or FixQuestion && tab.Run!.Role == OptionRole.Fix;
