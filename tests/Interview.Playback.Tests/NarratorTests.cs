@@ -102,6 +102,55 @@ public sealed partial class NarratorTests
         Assert.All(ring.Servers, server => Assert.Equal(0.2, server.After, tolerance: 0.01));
     }
 
+    // 10 a second for 2 seconds. The settings don't say how many writes came before those.
+    [Fact]
+    public void A_failover_counts_only_the_writes_during_the_lag()
+    {
+        var lanes = (LanesScene)Staged("failover-loss?rate=10&lag=2").Picture;
+
+        var labels = lanes.Bars.Select(bar => bar.Text).Concat(lanes.Marks.Select(mark => mark.Name));
+        var numbers = Figures().Matches(string.Join(' ', labels)).Select(match => match.Value);
+        Assert.Equal(["20"], numbers.Distinct(StringComparer.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("async", "R1")]
+    [InlineData("semi-sync", "R2")]
+    public void A_failover_shows_the_lag_on_a_copy_that_the_leader_does_not_wait_for(string mode, string replica)
+    {
+        var lanes = (LanesScene)Staged($"failover-loss?lag=2&mode={mode}").Picture;
+
+        var copy = Assert.Single(lanes.Arrows, arrow => arrow.Text.Length > 0);
+        Assert.StartsWith("2 seconds of lag", copy.Text, StringComparison.Ordinal);
+        Assert.Equal(replica, lanes.Lanes[copy.To]);
+        Assert.Empty(lanes.Ticks);
+    }
+
+    [Theory]
+    [InlineData("shards=20", "average 5%")]
+    [InlineData("shards=50&remedy=more-shards", "average 0.2%")]
+    public void A_hot_key_is_drawn_against_the_average_load(string settings, string label)
+    {
+        var bars = (BarsScene)Staged($"hot-key?{settings}").Picture;
+
+        Assert.Equal(label, bars.AverageText);
+    }
+
+    // Of N + 1 hashes in a row, one has the same remainder mod N and mod N + 1, on average.
+    [Theory]
+    [InlineData(3)]
+    [InlineData(4)]
+    [InlineData(6)]
+    [InlineData(8)]
+    [InlineData(9)]
+    [InlineData(10)]
+    public void The_share_of_dots_that_stay_in_their_buckets_is_right_to_within_one_dot(int servers)
+    {
+        var keys = ((RingScene)Staged($"ring?scheme=mod&change=add&n={servers}").Picture).Keys;
+
+        Assert.Equal(keys.Count / (servers + 1.0), keys.Count(key => key.Before == key.After), tolerance: 1);
+    }
+
     private static IEnumerable<string> Faults(StagedRun staged, bool isKept)
     {
         var (told, picture) = (staged.Situation, AtItsEnd(staged.Picture).ToJson().ToJsonString());

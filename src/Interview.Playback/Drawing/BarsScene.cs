@@ -1,6 +1,6 @@
 namespace Interview.Playback.Drawing;
 
-/// <summary>Growing columns, compared with a limit.</summary>
+/// <summary>Growing columns, compared with a limit and with their average.</summary>
 /// <param name="Title">The quantity that the column heights represent.</param>
 /// <param name="Limit">Each column's capacity.</param>
 /// <param name="LimitText">The label of the limit line.</param>
@@ -10,6 +10,12 @@ internal sealed record BarsScene(
     : StageScene
 {
     public override string Kind => "bars";
+
+    /// <summary>The average of the quantity, which is drawn as a second line.</summary>
+    public required double Average { get; init; }
+
+    /// <summary>The label of the average line.</summary>
+    public required string AverageText { get; init; }
 
     /// <summary>A stacked column, with its segments from bottom to top.</summary>
     internal sealed record Column(params IReadOnlyList<BarSegment> Parts)

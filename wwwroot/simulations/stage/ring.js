@@ -1,5 +1,5 @@
 // @ts-check
-// Keys and their servers, on a ring or in buckets, beside each server's share. RingScene.cs supplies the data.
+// Keys and their servers, on a ring, in buckets, or in a grid, beside each server's share. See RingScene.cs.
 import { box, clamp, color, dashed, hue, mix, part, saying, widthOf } from "./paint.js";
 import {
   arc, arrowhead, badge, between, curve, disc, distance, findFitting, fitSize, label, legendKey, polar, segment,
@@ -180,13 +180,60 @@ function getKeyInk({ changed, moved, getInk }, { before, after }) {
   return before === changed || after === changed ? color.lit : color.wrong;
 }
 
+/** The rule that places the keys, and what a dot is. @param {Scene} scene @param {string} note */
+function drawHeading({ rules, hasChanged, isSmall, size, room }, note) {
+  const rule = hasChanged && rules[0] !== rules[1] ? rules.join(" → ") : rules[0];
+  const x = room / 2 + 4;
+  return [
+    saying(rule, label([x, isSmall ? 16 : 22], rule, { size: fitSize(rule, room - 12, size + 4), bold: true })),
+    label([x, isSmall ? 36 : 48], note, { size: fitSize(note, room - 8, size - 0.5), fill: color.soft }),
+  ];
+}
+
+/** For too many servers to have a bucket each: a dot for each percent of the keys. @param {Scene} scene */
+function drawGrid(scene) {
+  const { servers, changed, now, hasChanged, hasMoved, isSmall, size, room, h, radius } = scene;
+  const kept = Math.round(100 * servers.reduce((sum, server) => sum + server.kept, 0));
+  const needless = Math.round(100 * servers.reduce((sum, server) => sum + server.needless, 0));
+  const getInk = (/** @type {number} */ dot) => {
+    if (!hasMoved || dot < kept) {
+      return color.ink;
+    }
+
+    return dot < 100 - needless ? color.lit : color.wrong;
+  };
+
+  const [top, floor] = [isSmall ? 50 : 62, h - 2 * radius - 16];
+  const cell = Math.min(36, (room - 12) / 10, (floor - top) / 10);
+  const getSpot = (/** @type {number} */ dot) =>
+    [room / 2 + 4 + cell * (dot % 10 - 4.5), (top + floor) / 2 + cell * (Math.floor(dot / 10) - 4.5)];
+  const foot = [room / 2 + 4 + 5 * cell - radius, h - radius - 8];
+  const addition = drawAddition(scene, foot, radius);
+  const stays = `${kept}% stay put`;
+  const isChangeShown = hasChanged && changed !== undefined;
+  return {
+    shapes: [
+      drawHeading(scene, "Each dot is 1% of the keys."),
+      ["g", {}, now > 1 &&
+        Array.from({ length: 100 }, (_, dot) => disc(getSpot(dot), 0.4 * cell, { fill: getInk(dot) }))],
+      ["g", {}, hasMoved && saying(stays, legendKey([room / 2 + 8 - 5 * cell, foot[1]], color.ink, stays, size))],
+      ["g", {}, isChangeShown && drawServer(scene, changed, foot, radius), addition.shapes],
+    ],
+    areas: isChangeShown
+      ? [{
+        key: getAreaKey(scene, changed), target: servers[changed].target, center: foot, width: 2 * radius,
+        height: 2 * radius,
+      }]
+      : addition.areas,
+  };
+}
+
 /** @param {Scene} scene */
 function drawBuckets(scene) {
-  const { keys, servers, shown, rules, now, moved, hasChanged, isSmall, size, room, h, getInk } = scene;
+  const { keys, servers, shown, now, moved, isSmall, room, h, getInk } = scene;
   const columns = servers.length + Number(Boolean(scene.addition));
   const pitch = Math.min(88, (room - 12) / columns);
   const radius = Math.min(scene.radius, pitch / 2 - 1);
-  const isLabeled = servers.length <= maxLabeledServers;
   const [top, floor] = [isSmall ? 50 : 62, h - 2 * radius - 16];
   const getX = (/** @type {number} */ column) => room / 2 + 4 + pitch * (column + 0.5 - columns / 2);
   const getFoot = (/** @type {number} */ column) => [getX(column), h - radius - 8];
@@ -204,19 +251,16 @@ function drawBuckets(scene) {
       floor - 4 - cell * (Math.floor(rank / across) + 0.5)];
   }));
 
-  const rule = hasChanged && rules[0] !== rules[1] ? rules.join(" → ") : rules[0];
   const namesOrigins = moved > 0 && cell > 19;
   const note = namesOrigins ? "Each dot shows where it came from." : "Each dot is a key.";
   const addition = drawAddition(scene, getFoot(servers.length), Math.max(12, radius));
   return {
     shapes: [
-      saying(rule,
-        label([room / 2 + 4, isSmall ? 16 : 22], rule, { size: fitSize(rule, room - 12, size + 4), bold: true })),
-      label([room / 2 + 4, top - 14], note, { size: fitSize(note, room - 8, size - 0.5), fill: color.soft }),
+      drawHeading(scene, note),
       ["g", {}, shown.map((_, server) => [
         tile([getX(server), (top + floor) / 2], 0.94 * pitch, floor - top,
-          { fill: tint(getInk(server), 0.1), stroke: isLabeled ? tint(getInk(server), 0.5) : "none" }),
-        isLabeled && drawServer(scene, server, getFoot(server), radius),
+          { fill: tint(getInk(server), 0.1), stroke: tint(getInk(server), 0.5) }),
+        drawServer(scene, server, getFoot(server), radius),
       ]), addition.shapes],
       ["g", {}, now > 1 && keys.map((key, index) => {
         const center = between(from[index], to[index], moved);
@@ -279,7 +323,8 @@ function drawShares({ servers, shown, shareTitle, moved, hasMoved, isSmall, size
 /** @param {Picture} picture @param {number} now @param {import("./shapes.js").View} view */
 export function draw(picture, now, view) {
   const scene = createScene(picture, now, view);
-  const { shapes, areas } = picture.points || picture.bands ? drawRing(scene) : drawBuckets(scene);
+  const drawWithoutRing = picture.servers.length > maxLabeledServers ? drawGrid : drawBuckets;
+  const { shapes, areas } = picture.points || picture.bands ? drawRing(scene) : drawWithoutRing(scene);
   return [["g", {}, shapes], ["g", {}, now > 2 && drawShares(scene)], tapAreas(view, areas)];
 }
 

@@ -7,6 +7,9 @@ using static Interview.Playback.Drawing.LanesScene;
 
 namespace Interview.Playback.Narrators.Lanes;
 
+/// <summary>
+/// Narrates a failover. The settings don't say how many writes there are in all, so only the last ones are counted.
+/// </summary>
 internal sealed class FailoverLossNarrator : LanesNarrator
 {
     private const string LastWrite = "last write";
@@ -32,11 +35,16 @@ internal sealed class FailoverLossNarrator : LanesNarrator
 
     private RunEvent Takeover => Events.First(runEvent => runEvent.Event.Name == "takes over");
 
-    /// <summary>The client's confirmations: one for each of the leader's writes.</summary>
+    /// <summary>The client's confirmations: of the earlier writes, and then of the last ones, if there's lag.</summary>
     private IReadOnlyList<RunEvent> Confirmations => GetEvents(TraceEventKind.Receive, "client");
 
-    private IReadOnlyList<string> Writes =>
-        [.. ListValues("L", LastWrite).Select(write => Prose.FormatNumber(write.From.GetNumber(LastWrite)))];
+    private bool HasLag => GetDouble("lag") > 0;
+
+    private decimal WritesDuringLag => GetInt("rate") * Settings.Number("lag");
+
+    /// <summary>The writes that the leader takes during the lag, such as "last 20".</summary>
+    private string LastWrites =>
+        decimal.IsInteger(WritesDuringLag) ? $"last {Prose.FormatNumber((double)WritesDuringLag)}" : "latest";
 
     public override ScenarioResult Summarize() => new(
         JudgeDesign(IsSafe),
@@ -66,20 +74,21 @@ internal sealed class FailoverLossNarrator : LanesNarrator
 
         // The cross of a copy for R2 would land on R1's lane, as if R1 had lost it.
         var losses = GetEvents(TraceEventKind.Drop, "R1");
-        picture.Arrows.AddRange(GetEvents(TraceEventKind.Receive).Concat(losses).Select(end => CreateArrow(end)));
-        picture.Marks.AddRange(Confirmations.Zip(
-            Writes, (saved, write) => new Mark(GetLane(saved), GetX(saved), $"{write} saved")));
+        picture.Arrows.AddRange(GetEvents(TraceEventKind.Receive).Concat(losses).Select(CreateMessage));
+        string[] confirmed = HasLag ? ["saved", $"{LastWrites} saved"] : ["saved"];
+        picture.Marks.AddRange(
+            Confirmations.Zip(confirmed, (saved, name) => new Mark(GetLane(saved), GetX(saved), name)));
         picture.Marks.Add(new Mark(GetLane(Takeover), GetX(Takeover), "", "new leader"));
         picture.Marks.Add(InvariantHolds
             ? new Mark(GetLane("client"), GetX(Events[^1]), "none lost", Look: SceneStyle.Right)
             : new Mark(GetLane("client"), GetX(Events[^1]), FormatLost(), Look: SceneStyle.Wrong));
+
+        // The lag is the only duration, and it's written on the copy that it delays.
+        picture.Ticks.Clear();
     }
 
     /// <summary>The takeover needs room for its label.</summary>
     protected override double GetWidth(RunEvent runEvent) => runEvent == Takeover ? 2 : base.GetWidth(runEvent);
-
-    protected override string FormatTick(double seconds) =>
-        seconds < Crash.Seconds ? $"{Prose.FormatTime(Crash.Seconds - seconds)} earlier" : "";
 
     protected override IEnumerable<Moment> BuildMoments()
     {
@@ -90,10 +99,10 @@ internal sealed class FailoverLossNarrator : LanesNarrator
                 : "It confirms each one once a replica has it, too.");
         yield return NarrateAt(
             Confirmations[^1],
-            $"The client sees \"saved\" for write {Writes[^1]}.",
-            GetDouble("lag") == 0
-                ? "The replicas have no lag."
-                : $"A replica that the leader doesn't wait for is {Prose.FormatTime(GetDouble("lag"))} behind.");
+            "The client sees \"saved\" for every write.",
+            HasLag
+                ? $"A replica that the leader doesn't wait for is {Prose.FormatTime(GetDouble("lag"))} behind."
+                : "The replicas have no lag.");
         yield return NarrateAt(
             Takeover,
             $"The leader crashes and loses its disk, and {Takeover.Lane} takes over.",
@@ -112,9 +121,36 @@ internal sealed class FailoverLossNarrator : LanesNarrator
         GetLane(lane),
         GetX(write.From),
         GetX(write.To ?? (lane == "L" ? Crash : null)),
-        FormatLog(Prose.FormatNumber(write.From.GetNumber(LastWrite))),
+        DescribeLog(index),
         Hue: index,
         SceneStyle.Filled));
+
+    private string DescribeLog(int index)
+    {
+        if (!HasLag)
+        {
+            return $"all {Item.Plural}|all";
+        }
+
+        return index == 0 ? $"earlier {Item.Plural}|earlier" : $"+ {LastWrites}|all";
+    }
+
+    private Arrow CreateMessage(RunEvent end)
+    {
+        // Both replicas lag if replication is asynchronous, and one label does for both.
+        var laggingLane = HasSetting("mode", "async") ? "R1" : "R2";
+        var isDelayed = end.Lane == laggingLane && end.Seconds > end.Cause!.Seconds;
+        if (!isDelayed)
+        {
+            return CreateArrow(end);
+        }
+
+        var lag = GetDouble("lag");
+        return CreateArrow(end, $"{Prose.FormatTime(lag)} of lag|{Prose.FormatNumber(lag)} s of lag") with
+        {
+            LabelAt = laggingLane == "R1" ? 0.5 : 0.8,
+        };
+    }
 
     private string DescribeResult()
     {

@@ -36,6 +36,10 @@ internal sealed class HotKeyNarrator : Narrator
             .Select(group => group.MaxBy(shard => loads.GetOtherKeysLoad(shard) + loads.GetHotKeyLoad(shard)));
         var columns = shards.Select(shard => CreateColumn(
             shard, loads.GetOtherKeysLoad(shard), loads.GetHotKeyLoad(shard), isHottest: shard == loads.Hottest));
+
+        // Requests that a cache absorbs reach no shard, so the average can be less than a fair share.
+        var average = Enumerable.Range(0, Model.Shards)
+            .Average(shard => loads.GetOtherKeysLoad(shard) + loads.GetHotKeyLoad(shard));
         return new BarsScene(
             $"Load on {Node.FormatCount(Model.Shards)}. Yellow: the {HotItems}",
             100 * Math.Min(1, Model.Capacity),
@@ -43,6 +47,8 @@ internal sealed class HotKeyNarrator : Narrator
             [.. columns])
         {
             End = End,
+            Average = 100 * average,
+            AverageText = $"average {Prose.FormatPercent(average)}",
         };
     }
 

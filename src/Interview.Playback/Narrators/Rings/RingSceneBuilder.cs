@@ -42,16 +42,44 @@ internal sealed class RingSceneBuilder(RingPlacement placement, Slot item, Slot 
 
     private static double ToShare(int keys) => (double)keys / RingPlacement.Keys;
 
+    /// <summary>A ring shows the first keys, which a reader can follow.</summary>
+    private IEnumerable<int> PickKeys() => IsRing ? Enumerable.Range(0, RingScenario.KeysShown) : PickInProportion();
+
     /// <summary>
-    /// A ring shows the first keys, which a reader can follow. In buckets, so few would suggest the wrong shares, so
-    /// they're picked in proportion to where all keys come from and go.
+    /// In buckets, a few arbitrary keys would suggest the wrong shares. So each key stands for an equal group, and
+    /// together they match how many keys each server has, and how many stay.
     /// </summary>
-    private IEnumerable<int> PickKeys() => IsRing
-        ? Enumerable.Range(0, RingScenario.KeysShown)
-        : Enumerable.Range(0, RingPlacement.Keys)
-            .OrderBy(key => (placement.After[key] * placement.Numbers.Length) + placement.Before[key])
-            .Chunk((RingPlacement.Keys / RingScenario.KeysShown) + 1)
-            .Select(keys => keys[keys.Length / 2]);
+    private List<int> PickInProportion()
+    {
+        var picked = new List<int>();
+        var expectedToStay = 0.0;
+        var groups = Enumerable.Range(0, RingPlacement.Keys).OrderBy(key => placement.After[key])
+            .Chunk((RingPlacement.Keys / RingScenario.KeysShown) + 1);
+        foreach (var group in groups)
+        {
+            expectedToStay += (double)group.Count(Stays) / group.Length;
+            var shouldStay = picked.Count(Stays) < Math.Round(expectedToStay);
+            picked.Add(ListTypicalKeys(group)
+                .OrderBy(key => Stays(key) != shouldStay)
+                .ThenBy(key => picked.Count(other => placement.Before[other] == placement.Before[key]))
+                .First());
+        }
+
+        return picked;
+    }
+
+    /// <summary>One key for each common origin, of those that end up where the group's middle key does.</summary>
+    private IEnumerable<int> ListTypicalKeys(int[] group)
+    {
+        var server = placement.After[group[group.Length / 2]];
+        var keys = Array.FindAll(group, key => placement.After[key] == server);
+        var minCount = keys.Length / (2 * placement.Numbers.Length);
+        return keys.GroupBy(key => placement.Before[key])
+            .Where(origin => origin.Count() >= minCount)
+            .Select(origin => origin.First());
+    }
+
+    private bool Stays(int key) => placement.Before[key] == placement.After[key];
 
     private Server[] ListServers()
     {
