@@ -41,7 +41,7 @@ public sealed class RacePageTests(App app)
         var text = page.Words("scenario-page");
 
         Assert.Contains("All 4 orders are safe, but 2 need a retry.", text, StringComparison.Ordinal);
-        Assert.Matches(@"Orders that need a retry\D*2\b", text);
+        Assert.Matches(@"Orders that reject a client\D*2\b", text);
         Assert.NotNull(page.QuerySelector("#take-control a[href='/try/programs']"));
     }
 

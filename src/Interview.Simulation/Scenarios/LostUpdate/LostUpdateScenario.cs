@@ -87,11 +87,11 @@ internal sealed class LostUpdateScenario : IPlayableScenario, IHasDisplayNames
         new("lowest", "Lowest final value", "The lowest value that the counter can end at.", string.Empty),
         new("highest", "Highest final value", "The highest value that the counter can end at.", string.Empty),
         new("most-lost", "Worst-case loss", "The most acknowledged increments that can be lost.", "increments"),
-        new("most-aborted", "Most clients rejected", "The most clients that can have to start over.", "clients"),
+        new("most-aborted", "Most clients rejected", "The most clients that can end up rejected.", "clients"),
         new("schedules", "Orders", "In how many orders the clients can send their steps.", string.Empty),
         new("right", "Orders that lose no update", "How many orders keep every acknowledged increment.", string.Empty),
         new("wrong", "Orders that lose an update", "How many orders lose an acknowledged increment.", string.Empty),
-        new("refused", "Orders that need a retry", "How many orders make a client start over.", string.Empty),
+        new("refused", "Orders that reject a client", "How many orders end with a client rejected.", string.Empty),
     ];
 
     /// <inheritdoc/>
