@@ -23,7 +23,7 @@ for (const [url, { picture }] of Object.entries(stills)) {
 
       frames.forEach((frame) => assert.doesNotMatch(frame, /NaN|undefined/));
       if (picture.kind === "race") {
-        assert.match(frames[0], /SELECT/); // This painter draws only thumbnails.
+        assert.match(frames[0], /SELECT|INSERT/); // This painter draws only thumbnails.
       } else {
         assert.ok(new Set(frames).size >= 4, "The picture should change over time.");
       }

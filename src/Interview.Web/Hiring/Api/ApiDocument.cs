@@ -13,6 +13,9 @@ internal static class ApiDocument
 
     public static void Configure(OpenApiOptions options)
     {
+        // The manual promises this version, and few generators read a later one.
+        options.OpenApiVersion = OpenApiSpecVersion.OpenApi3_1;
+
         // The site has many other endpoints, for its own pages.
         options.ShouldInclude = endpoint =>
             $"/{endpoint.RelativePath}".StartsWith($"{ApiEndpoints.BasePath}/", StringComparison.Ordinal);

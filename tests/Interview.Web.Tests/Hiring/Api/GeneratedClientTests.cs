@@ -60,7 +60,8 @@ public sealed class GeneratedClientTests(GeneratedClientTests.ListeningApp app)
             var address = app.CreateClient().BaseAddress!.AbsoluteUri;
 
             await Node(folder, $"{Packages}/openapi-typescript/bin/cli.js api.json -o schema.ts");
-            await Node(folder, $"{Packages}/typescript-7/bin/tsc invite.ts --strict --skipLibCheck --module nodenext");
+            const string Options = "--ignoreConfig --strict --skipLibCheck --module nodenext";
+            await Node(folder, $"{Packages}/typescript-7/bin/tsc invite.ts {Options}");
             var said = await Node(folder, "invite.js", ("ADDRESS", address), ("KEY", await Key()));
 
             Assert.Equal(Expected, said.TrimEnd());
