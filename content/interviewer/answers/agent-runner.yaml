@@ -501,7 +501,6 @@ curveballs:
       wrong: ["0", "1", "3"]
       answer: most_sold
       headline: At worst, {answer} calls are made, with money for one.
-      why: Each check is already stale when its subtraction runs.
     variants:
       - settings: buyers=3
         ask: >-

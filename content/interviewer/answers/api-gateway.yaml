@@ -292,7 +292,7 @@ curveballs:
       wrong: ["2,000", "30,000", "200"]
       answer: failed
       headline: "{answer} requests fail before the dead instance is removed."
-      why: It gets 200 requests a second, and 3 failed checks take 30 seconds.
+      why: Its share is 200 requests a second.
     variants:
       - settings: servers=4&rate=2000&interval=5&threshold=4
         ask: >-
@@ -354,7 +354,7 @@ curveballs:
       wrong: ["120", "240", "40"]
       answer: offered
       headline: While all fail, {answer} requests a second reach the service.
-      why: "Each layer multiplies the attempts of the one above: 40 × 3 × 3."
+      why: That's 40 × 3 × 3.
     variants:
       - settings: load=30&attempts=4
         ask: >-
@@ -425,7 +425,7 @@ curveballs:
       wrong: ["1", "50", "5,000"]
       answer: store_load
       headline: "{answer} fetches go out to the login service, which can serve {store} at once."
-      why: 5,000 requests a second miss for 100 ms, until the first load returns.
+      why: That's 5,000 requests a second for 100 ms.
     variants:
       - settings: rate=8000&recompute=20
         ask: >-

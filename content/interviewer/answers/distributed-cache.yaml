@@ -302,7 +302,7 @@ curveballs:
       wrong: [About 50, "About 4,000", About 80]
       answer: store_load
       headline: "{answer} misses query the database, which can run {store} at once."
-      why: 4,000 reads a second miss for 50 ms, until the first load returns.
+      why: That's 4,000 reads a second for 50 ms.
     variants:
       - settings: rate=6000&recompute=20
         ask: It gets 6,000 reads a second, and takes 20 ms to load. If every miss queries the database, how many do?

@@ -418,7 +418,6 @@ curveballs:
       wrong: [Skips it as a duplicate, Reverses the charge, Waits on the ID forever]
       answer: if(applied_by = 'first', 'skips it', 'charges the card')
       headline: The next worker gets the message, and {answer} again.
-      why: The crash rolled back the ID, but not the charge.
     variants:
       - settings: crash=after-step-3
         ask: >-
@@ -460,9 +459,7 @@ curveballs:
       wrong: [50 seconds, 100 seconds, 300 seconds]
       answer: oldest_age
       headline: The last order of the rush waits {answer} seconds.
-      why: >-
-        The queue grows by 100 orders a second for 300 seconds, to 30,000. At 200 a second, working through that takes
-        150 seconds.
+      why: After 300 seconds, it holds 30,000 orders. At 200 a second, working through that takes 150 seconds.
     variants:
       - settings: rate=500
         ask: >-

@@ -511,7 +511,6 @@ curveballs:
       wrong: ["0", "5", "15"]
       answer: "5 * effects_in_sequence"
       headline: The batch of 5 is added again, so the sum has {answer} errors.
-      why: Nothing records the first addition, so the redelivery is added again.
     variants:
       - settings: crash=after-step-3
         ask: >-

@@ -461,7 +461,7 @@ curveballs:
       wrong: ["1", "20", "2,000"]
       answer: store_load
       headline: "{answer} queries reach the shard, which can run {store} at once."
-      why: 2,000 reads a second miss for 100 ms, until the first load returns.
+      why: That's 2,000 reads a second for 100 ms.
     variants:
       - settings: rate=600&recompute=2000
         ask: >-

@@ -371,7 +371,6 @@ curveballs:
       wrong: ["0", "1", One for each sender in the pool]
       answer: effects_in_sequence
       headline: The subscription gets {answer} renewals.
-      why: The queue shows the message again, and nothing tells the next sender about the first call.
     variants:
       - settings: crash=after-step-1
         ask: >-
