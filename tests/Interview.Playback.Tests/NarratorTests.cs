@@ -39,6 +39,7 @@ public sealed partial class NarratorTests
             {
                 PoolScene => "threads-last",
                 RaftScene => "cluster-safe",
+                StepScene when id == "raft-election" => "voting-safe",
                 _ => story.Invariant,
             };
             var isKept = run.Verdicts.Where(verdict => (invariant ?? verdict.Invariant.Name) == verdict.Invariant.Name)

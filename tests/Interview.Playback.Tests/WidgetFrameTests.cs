@@ -103,6 +103,7 @@ public sealed class WidgetFrameTests
         var widget = CreateWidget(id);
         var green = ListExtremes(widget).Distinct().Select(settings => settings.Query)
             .Where(query => !query.Contains("view=cluster", StringComparison.Ordinal)) // It has the sandbox's search.
+            .Where(query => !query.Contains("view=voting", StringComparison.Ordinal)) // It offers no search.
             .Where(query => CreateFrame(widget, query).Outcome == DesignOutcome.Holds);
 
         Assert.All(green, query =>

@@ -97,5 +97,5 @@ public static class DrillSamples
 
     public static string Lease(int pause) => Run("lease-and-fence", string.Create(
         CultureInfo.InvariantCulture,
-        $"ttl=10&pause-start=2&pause={pause}&renewal=off&fencing=off&announce=off&precaution=none"));
+        $"ttl=10&pause-start=2&pause={pause}&renewal=off&fencing=off&announce=off&precaution=none&crash=off"));
 }

@@ -115,6 +115,7 @@ public sealed class PlayableScenarioTests
     private static bool IsSafe(ScenarioRun run, Settings settings, string invariant) => run.Id.Scenario switch
     {
         "quorum" when settings.IsOn("sloppy") => false,
+        "lease-and-fence" when settings.IsOn("crash") => true,
         "lease-and-fence" when !settings.IsOn("fencing") => false,
         "lease-and-fence" when invariant == "no-lost-write" && !settings.IsOn("announce") =>
             run.Verdict(invariant).Holds && !CanWriteBeforeB(run, settings),

@@ -50,7 +50,8 @@ internal sealed class RaftElectionNarrator : LanesNarrator
             : "One example round. Arrows are requests for votes.",
     };
 
-    public override bool IsRelevant(string name) => !RaftClusterNarrator.IsAboutCluster(name);
+    public override bool IsRelevant(string name) =>
+        !RaftClusterNarrator.IsAboutCluster(name) && !RaftVotingNarrator.IsAboutVoting(name);
 
     /// <summary>Without a delay, the whole round is one instant, so its events are spaced evenly.</summary>
     public override double GetTime(int number)
@@ -80,8 +81,12 @@ internal sealed class RaftElectionNarrator : LanesNarrator
         return lanes.Picture;
     }
 
-    protected override Narrator ChooseFor(Settings settings) =>
-        settings.Text(RaftElectionScenario.View) == RaftElectionScenario.ClusterView ? new RaftClusterNarrator() : this;
+    protected override Narrator ChooseFor(Settings settings) => settings.Text(RaftElectionScenario.View) switch
+    {
+        RaftElectionScenario.ClusterView => new RaftClusterNarrator(),
+        RaftElectionScenario.VotingView => new RaftVotingNarrator(),
+        _ => this,
+    };
 
     protected override void Fill(LanesScene picture)
     {

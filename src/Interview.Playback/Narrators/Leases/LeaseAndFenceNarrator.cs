@@ -34,6 +34,10 @@ internal sealed class LeaseAndFenceNarrator : Narrator<LeaseResult>
     /// <summary>Why nothing is lost. A late write is harmless while B is still waiting to start.</summary>
     private string HarmlessWrite => Lateness < 0 ? "A writes in time" : "A writes late, before B reads";
 
+    private string Takeover => Result.TakeoverSeconds > 0
+        ? $"B takes over {FormatSeconds(Result.TakeoverSeconds)} later"
+        : "B has already taken over";
+
     private double Lateness => Result.WriteSeconds - Result.ExpirySeconds;
 
     public override IReadOnlyList<Slot> Slots => [Actor, Item, Store];
@@ -89,7 +93,7 @@ internal sealed class LeaseAndFenceNarrator : Narrator<LeaseResult>
 
     private KeyFigure CreateLatenessFigure()
     {
-        if (Story.GivesUp)
+        if (Story.GivesUp || Story.Crashes)
         {
             return new KeyFigure("A writes", "Never");
         }
@@ -99,6 +103,8 @@ internal sealed class LeaseAndFenceNarrator : Narrator<LeaseResult>
 
     private string DescribeOutcome() => Story switch
     {
+        { Crashes: true } when IsSafe => $"A crashes, and {Takeover}.",
+        { Crashes: true } => $"A crashes, and {Takeover}, but a pause could lose data.",
         { GivesUp: true } when IsSafe => "A asks in time and stops. Otherwise, fencing would reject its late write.",
         { GivesUp: true } => "A asks in time and stops, but a pause right after a yes would lose data.",
         { StepOfA.Applied: false, Announces: false } =>
@@ -117,6 +123,11 @@ internal sealed class LeaseAndFenceNarrator : Narrator<LeaseResult>
     private string FormatWriteTime()
     {
         var expiry = $"[ttl|{FormatSeconds(Result.ExpirySeconds)}]";
+        if (Story.Crashes)
+        {
+            return $"A crashes at {Result.PauseStartSeconds} s, and its lease expires at {expiry}";
+        }
+
         if (Story.GivesUp)
         {
             return $"A asks at {Result.PauseStartSeconds} s, and its lease expires at {expiry}";
@@ -146,6 +157,11 @@ internal sealed class LeaseAndFenceNarrator : Narrator<LeaseResult>
         {
             var reason = Story.GivesUp ? "It isn't, so A stops." : "It is, but that answer can go out of date.";
             return NarrateWithTime(runEvent, "A asks whether its token is still current.", reason);
+        }
+
+        if (runEvent.Kind == TraceEventKind.Crash)
+        {
+            return NarrateWithTime(runEvent, "A crashes.", "It can't release the lock, so only the TTL frees it.");
         }
 
         if (runEvent.Kind == TraceEventKind.Pause)

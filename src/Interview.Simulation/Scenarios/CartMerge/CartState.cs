@@ -13,6 +13,10 @@ namespace Interview.Simulation.Scenarios.CartMerge;
 internal sealed record CartState(
     bool HasRemoved, int Added, bool IsApart, bool AtLaptop, bool AtPhone, int Losses) : IDigested
 {
+    /// <summary>Whether the phone got the laptop's cart before its own change.</summary>
+    public bool HasCopied { get; init; }
+
     public void AddTo(Fingerprint digest) => digest
-        .Add(HasRemoved ? 1 : 0).Add(Added).Add(IsApart ? 1 : 0).Add(AtLaptop ? 1 : 0).Add(AtPhone ? 1 : 0).Add(Losses);
+        .Add(HasRemoved ? 1 : 0).Add(Added).Add(IsApart ? 1 : 0).Add(AtLaptop ? 1 : 0).Add(AtPhone ? 1 : 0).Add(Losses)
+        .Add(HasCopied ? 1 : 0);
 }

@@ -26,6 +26,10 @@ internal sealed class CartSystem(CartMergeModel model) : GuardedSystem<CartState
             "removals-stick",
             state => !HasMerged(state) || model.Returned.IsEmpty,
             _ => $"{CartMergeModel.Format(model.Returned)} was removed and is in the cart {model.Cart} again."),
+        new(
+            "no-false-conflict",
+            state => !HasMerged(state) || !model.IsFalseConflict,
+            _ => "The user had to merge a cart with its own older version."),
     ];
 
     private int AllAddedBits => (1 << model.Added.Length) - 1;
@@ -58,7 +62,8 @@ internal sealed class CartSystem(CartMergeModel model) : GuardedSystem<CartState
     {
         if (lane == Phone)
         {
-            return state.HasRemoved ? model.Phone : model.Start;
+            var beforeEdit = state.HasCopied ? model.Laptop : model.Start;
+            return state.HasRemoved ? model.Phone : beforeEdit;
         }
 
         var added = model.Added.Where((_, index) => HasAdded(state, index));
@@ -70,7 +75,7 @@ internal sealed class CartSystem(CartMergeModel model) : GuardedSystem<CartState
         List<GuardedCommand<CartState>> commands = [];
         if (!state.HasRemoved)
         {
-            commands.Add(Can("the phone removes eggs", state with { HasRemoved = true }, Phone, TraceEventKind.Local));
+            commands.Add(model.IsInTurn && !state.HasCopied ? Copy(state) : EditOnPhone(state));
         }
 
         foreach (var (index, item) in model.Added.Index())
@@ -84,6 +89,23 @@ internal sealed class CartSystem(CartMergeModel model) : GuardedSystem<CartState
 
         commands.Add(Reconnect(state));
         return commands;
+    }
+
+    private GuardedCommand<CartState> EditOnPhone(CartState state) => Can(
+        model.AddsJam ? "the phone removes eggs, and adds jam" : "the phone removes eggs",
+        state with { HasRemoved = true },
+        Phone,
+        TraceEventKind.Local);
+
+    private GuardedCommand<CartState> Copy(CartState state)
+    {
+        const string Name = "the phone briefly connects, and takes the laptop's cart";
+        if (state.Added != AllAddedBits)
+        {
+            return Cannot(Name, state, "The laptop has to finish its changes first.", Phone);
+        }
+
+        return Can(Name, state with { HasCopied = true }, Phone, TraceEventKind.Local);
     }
 
     private GuardedCommand<CartState> Reconnect(CartState state)

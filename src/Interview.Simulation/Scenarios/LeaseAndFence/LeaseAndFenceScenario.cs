@@ -17,6 +17,7 @@ public sealed class LeaseAndFenceScenario : IPlayableScenario, IHasDisplayNames
     internal const string Fencing = "fencing";
     internal const string Announce = "announce";
     internal const string Precaution = "precaution";
+    internal const string Crash = "crash";
     internal const string Recheck = "recheck";
     public const string Revoke = "revoke";
     internal const string Wait = "wait";
@@ -56,6 +57,7 @@ public sealed class LeaseAndFenceScenario : IPlayableScenario, IHasDisplayNames
             "A asks the lock service just before its pause, the lock service revokes A's token, or B waits for one "
             + "more TTL before it starts.",
             ["none", Recheck, Revoke, Wait]),
+        new Switch(Crash, "A crashes", "A crashes when its pause would start, and never writes.", false),
     ];
 
     /// <inheritdoc/>
@@ -98,7 +100,11 @@ public sealed class LeaseAndFenceScenario : IPlayableScenario, IHasDisplayNames
         new(
             "lost", "Lost write", "Whose applied write was overwritten by a client that had not read it.",
             string.Empty),
-        new("ends", "End of the run", "When the stored value is checked: at 20 s, or 5 s after A's write.", "s"),
+        new(
+            "ends", "End of the run",
+            "When the stored value is checked: at 20 s, or 5 s after A's write (B's, if A crashes).", "s"),
+        new("takeover", "B takes over after", "How long after A crashes or pauses B can start its work.", "s"),
+        new("renewals", "Renewals", "How often A renews its lease.", "times"),
     ];
 
     /// <inheritdoc/>
@@ -117,9 +123,10 @@ public sealed class LeaseAndFenceScenario : IPlayableScenario, IHasDisplayNames
         var story = LeaseStory.Of(settings);
         return new RunBuilder(this, settings, seed)
             .Fact("stored", new WordValue(story.Stored))
-            .Fact("a-writes", Seconds(story.WriteOfAMs), new FormulaStep(
-                "The start of the pause plus its duration.",
-                $"{settings.Text(PauseStart)} + {settings.Text(Pause)} = {Text(story.WriteOfAMs)} s"))
+            .Fact(
+                "a-writes",
+                story.Crashes ? new WordValue("never") : Seconds(story.WriteOfAMs),
+                ExplainWriteTime(story))
             .Fact("a-accepted", new YesNoValue(story.IsWriteOfAApplied), ExplainAcceptance(story))
             .Fact("lease-ends", Seconds(story.Last.EndsAtMs), new FormulaStep(
                 "The last grant or renewal plus the TTL.",
@@ -130,9 +137,11 @@ public sealed class LeaseAndFenceScenario : IPlayableScenario, IHasDisplayNames
                 "When B starts, plus the time its work takes.",
                 $"{Text(story.ReadOfBMs)} + 2 = {Text(story.WriteOfBMs)} s"))
             .Fact("lost", new WordValue(story.Lost ?? "none"))
-            .Fact("ends", Seconds(story.HorizonMs), new FormulaStep(
-                "At least 20 s, and 5 s after A's write.",
-                $"max(20, {Text(story.WriteOfAMs)} + 5) = {Text(story.HorizonMs)} s"))
+            .Fact("ends", Seconds(story.HorizonMs), ExplainEnd(story))
+            .Fact("takeover", Seconds(story.TakeoverMs), new FormulaStep(
+                "From when A stops until B starts.",
+                $"max(0, {Text(story.ReadOfBMs)} - {Text(story.PausedAtMs)}) = {Text(story.TakeoverMs)} s"))
+            .Fact("renewals", new WholeValue(story.Renewals))
             .Verdict("tokens-in-order", !story.AppliesSmallerAfterLarger, ExplainOrder(story))
             .Verdict("no-lost-write", story.Lost is null, ExplainLoss(story))
             .Result(new LeaseResult(settings, story))
@@ -148,8 +157,29 @@ public sealed class LeaseAndFenceScenario : IPlayableScenario, IHasDisplayNames
         ? new WholeValue((int)(milliseconds / 1000))
         : new DecimalValue(milliseconds / 1000.0, 3);
 
+    private static FormulaStep ExplainWriteTime(LeaseStory story)
+    {
+        if (story.Crashes)
+        {
+            return new FormulaStep("A crashes first.", "no write");
+        }
+
+        return new FormulaStep(
+            "The start of the pause plus its duration.",
+            $"{Text(story.PausedAtMs)} + {Text(story.WriteOfAMs - story.PausedAtMs)} = {Text(story.WriteOfAMs)} s");
+    }
+
+    private static FormulaStep ExplainEnd(LeaseStory story) => new(
+        story.Crashes ? "At least 20 s, and 5 s after B's write." : "At least 20 s, and 5 s after A's write.",
+        $"max(20, {Text(story.AwaitedWriteMs)} + 5) = {Text(story.HorizonMs)} s");
+
     private static FormulaStep ExplainAcceptance(LeaseStory story)
     {
+        if (story.Crashes)
+        {
+            return ExplainWriteTime(story);
+        }
+
         if (story.GivesUp)
         {
             return new FormulaStep("A learns that its lease has expired.", "no write");
@@ -163,6 +193,7 @@ public sealed class LeaseAndFenceScenario : IPlayableScenario, IHasDisplayNames
 
     private static string ExplainOrder(LeaseStory story) => story switch
     {
+        { Crashes: true } => "A crashes, and doesn't write.",
         { GivesUp: true } => "A learns that its lease has expired, and doesn't write.",
         { AppliesSmallerAfterLarger: true } =>
             $"A writes at {Text(story.WriteOfAMs)} s with token 33 over the write from B at {Text(story.WriteOfBMs)} s "

@@ -38,10 +38,34 @@ internal sealed class LeaseAndFenceTrace
     /// <summary>Merges lease and pause events with storage requests by time. Ties keep the order below.</summary>
     private void AddEvents()
     {
+        var events = ListEventsOfA();
+        if (_story.GrantOfBMs <= _story.HorizonMs)
+        {
+            events.Add((_story.GrantOfBMs, () => Grant(B, LeaseStory.TokenOfB)));
+        }
+
+        events.AddRange(_story.Steps.Select(step => (step.AtMs, (Action)(() => Ask(step)))));
+        foreach (var (atMs, addToTrace) in events.OrderBy(item => item.AtMs))
+        {
+            _trace.AtMicroseconds = 1000 * atMs;
+            addToTrace();
+        }
+
+        _trace.AtMicroseconds = 1000 * _story.HorizonMs;
+        _trace.Add(Storage, TraceEventKind.Local, $"At the end, storage has the value from {_story.Stored}.");
+    }
+
+    private List<(long AtMs, Action AddToTrace)> ListEventsOfA()
+    {
         List<(long AtMs, Action AddToTrace)> events = [];
         for (var renewal = 1; _story.Granted.RenewalAt(renewal) <= _story.Last.GrantedAtMs; renewal++)
         {
             events.Add((_story.Granted.RenewalAt(renewal), Renew));
+        }
+
+        if (_story.Crashes)
+        {
+            events.Add((_story.PausedAtMs, () => _trace.Add(A, TraceEventKind.Crash, "A crashes.")));
         }
 
         if (_story.Rechecks)
@@ -57,20 +81,7 @@ internal sealed class LeaseAndFenceTrace
                 A, TraceEventKind.Resume, "A resumes as if no time had passed and does not check the lease.")));
         }
 
-        if (_story.GrantOfBMs <= _story.HorizonMs)
-        {
-            events.Add((_story.GrantOfBMs, () => Grant(B, LeaseStory.TokenOfB)));
-        }
-
-        events.AddRange(_story.Steps.Select(step => (step.AtMs, (Action)(() => Ask(step)))));
-        foreach (var (atMs, addToTrace) in events.OrderBy(item => item.AtMs))
-        {
-            _trace.AtMicroseconds = 1000 * atMs;
-            addToTrace();
-        }
-
-        _trace.AtMicroseconds = 1000 * _story.HorizonMs;
-        _trace.Add(Storage, TraceEventKind.Local, $"At the end, storage has the value from {_story.Stored}.");
+        return events;
     }
 
     private void Grant(int client, long token)

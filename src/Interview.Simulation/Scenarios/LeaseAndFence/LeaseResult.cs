@@ -23,6 +23,9 @@ public sealed class LeaseResult(Settings settings, LeaseStory story)
     /// <summary>When A's lease expires.</summary>
     public double ExpirySeconds => story.Last.EndsAtMs / 1000.0;
 
+    /// <summary>How long after A stops B starts its work.</summary>
+    public double TakeoverSeconds => story.TakeoverMs / 1000.0;
+
     /// <summary>The longest that B has to wait after A fails.</summary>
     public double FailoverSeconds => (story.Granted.TtlMs + story.WaitOfBMs) / 1000.0;
 
@@ -38,6 +41,8 @@ public sealed class LeaseResult(Settings settings, LeaseStory story)
         .. Enumerable.Range(0, LeaseAndFenceScenario.MaxPause + 1).Where(LosesWrite),
     ];
 
+    private Settings WithoutCrash => field ??= settings.With(LeaseAndFenceScenario.Crash, Switch.Off).Settings;
+
     private bool LosesWrite(int pause) =>
-        LeaseStory.Of(settings.With(LeaseAndFenceScenario.Pause, $"{pause}").Settings).Lost is not null;
+        LeaseStory.Of(WithoutCrash.With(LeaseAndFenceScenario.Pause, $"{pause}").Settings).Lost is not null;
 }

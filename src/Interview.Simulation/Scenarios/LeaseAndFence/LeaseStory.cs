@@ -7,7 +7,7 @@ namespace Interview.Simulation.Scenarios.LeaseAndFence;
 /// <remarks>
 /// A acquires the lease at 0 with token 33, and writes after its pause without rechecking the lease. When A's lease
 /// expires, B acquires it with token 34, reads immediately, and writes 2 s later. At equal times, B's grant and read
-/// come first, then A's write, then B's write.
+/// come first, then A's write, then B's write. If A crashes instead of pausing, it never writes.
 /// </remarks>
 public sealed class LeaseStory
 {
@@ -20,19 +20,20 @@ public sealed class LeaseStory
     /// <summary>The time between B's read and its write.</summary>
     private const long WorkOfBMs = 2000;
 
-    /// <summary>The minimum time that the run continues after A's write.</summary>
-    private const long AfterWriteOfAMs = 5000;
+    /// <summary>The minimum time that the run continues after the write that it waits for.</summary>
+    private const long AfterWriteMs = 5000;
 
     private LeaseStory(Settings settings, long minHorizonMs)
     {
         PausedAtMs = 1000L * settings.Whole(LeaseAndFenceScenario.PauseStart);
-        WriteOfAMs = PausedAtMs + (1000L * settings.Whole(LeaseAndFenceScenario.Pause));
+        Crashes = settings.IsOn(LeaseAndFenceScenario.Crash);
+        WriteOfAMs = Crashes ? PausedAtMs : PausedAtMs + (1000L * settings.Whole(LeaseAndFenceScenario.Pause));
         Granted = new Lease(1000 * settings.Whole(LeaseAndFenceScenario.Ttl), GrantedAtMs: 0);
         Last = settings.IsOn(LeaseAndFenceScenario.Renewal) ? Granted.RenewedUntil(PausedAtMs) : Granted;
-        HorizonMs = Math.Max(minHorizonMs, WriteOfAMs + AfterWriteOfAMs);
         Fences = settings.IsOn(LeaseAndFenceScenario.Fencing);
         Announces = settings.IsOn(LeaseAndFenceScenario.Announce);
         Precaution = settings.Text(LeaseAndFenceScenario.Precaution);
+        HorizonMs = Math.Max(minHorizonMs, AwaitedWriteMs + AfterWriteMs);
     }
 
     /// <summary>Client A's original lease, granted at time 0.</summary>
@@ -45,10 +46,13 @@ public sealed class LeaseStory
     public int Renewals =>
         Enumerable.Range(1, int.MaxValue).TakeWhile(k => Granted.RenewalAt(k) <= Last.GrantedAtMs).Count();
 
-    /// <summary>The time at which client A pauses.</summary>
+    /// <summary>The time at which client A pauses or crashes.</summary>
     public long PausedAtMs { get; }
 
-    /// <summary>The time at which client A resumes and writes.</summary>
+    /// <summary>Whether client A crashes instead of pausing.</summary>
+    public bool Crashes { get; }
+
+    /// <summary>The time at which client A resumes and writes. If it crashes, that's the time of the crash.</summary>
     public long WriteOfAMs { get; }
 
     /// <summary>The time at which client B acquires the lease.</summary>
@@ -56,6 +60,9 @@ public sealed class LeaseStory
 
     /// <summary>The time at which client B writes.</summary>
     public long WriteOfBMs => ReadOfBMs + WorkOfBMs;
+
+    /// <summary>How long after A stops B starts its work, or 0 if it has already started.</summary>
+    public long TakeoverMs => Math.Max(0, ReadOfBMs - PausedAtMs);
 
     /// <summary>When the run ends.</summary>
     public long HorizonMs { get; }
@@ -73,7 +80,7 @@ public sealed class LeaseStory
     public string Stored => Steps.Last(step => step.Kind == StorageStepKind.Write).After.Value ?? "nothing";
 
     /// <summary>Client A's write request and its outcome.</summary>
-    /// <exception cref="InvalidOperationException">A rechecks its lease, and doesn't write.</exception>
+    /// <exception cref="InvalidOperationException">A crashes or gives up, and doesn't write.</exception>
     public StorageStep StepOfA => Steps.Single(step => step is { Kind: StorageStepKind.Write, Token: TokenOfA });
 
     /// <summary>The client whose applied write was overwritten without being read, or null if none was.</summary>
@@ -90,12 +97,17 @@ public sealed class LeaseStory
     internal long ReadOfBMs => GrantOfBMs + WaitOfBMs;
 
     /// <summary>Whether A asks the lock service before it writes. Its pause starts right after the answer.</summary>
-    internal bool Rechecks => Precaution == LeaseAndFenceScenario.Recheck;
+    internal bool Rechecks => Precaution == LeaseAndFenceScenario.Recheck && !Crashes;
 
     /// <summary>Whether A hears that its lease has expired, and so never writes.</summary>
     public bool GivesUp => Rechecks && PausedAtMs >= Last.EndsAtMs;
 
-    internal bool IsWriteOfAApplied => !GivesUp && StepOfA.Applied;
+    internal bool IsWriteOfAApplied => HasWriteOfA && StepOfA.Applied;
+
+    /// <summary>The time of the write that the run waits for: A's, or B's if A crashes.</summary>
+    internal long AwaitedWriteMs => Crashes ? WriteOfBMs : WriteOfAMs;
+
+    private bool HasWriteOfA => !GivesUp && !Crashes;
 
     /// <summary>Computes the timeline for the given settings of the <c>lease-and-fence</c> scenario.</summary>
     internal static LeaseStory Of(Settings settings) => Create(settings, minHorizonMs: 20_000);
@@ -154,7 +166,7 @@ public sealed class LeaseStory
         }
 
         plan.Add((ReadOfBMs, TokenOfB, StorageStepKind.Read));
-        if (!GivesUp)
+        if (HasWriteOfA)
         {
             plan.Add((WriteOfAMs, TokenOfA, StorageStepKind.Write));
         }

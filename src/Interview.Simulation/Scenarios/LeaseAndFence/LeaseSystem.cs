@@ -135,6 +135,13 @@ internal sealed class LeaseSystem(LeaseStory story) : GuardedSystem<LeaseState>(
     private IEnumerable<GuardedCommand<LeaseState>> Decide(LeaseState now)
     {
         const string WriteName = "A checks its lease and writes";
+        if (story.Crashes)
+        {
+            var crashed = now with { A = HolderStep.Crashed };
+            yield return Can("A crashes before it writes", crashed, A, TraceEventKind.Crash);
+            yield break;
+        }
+
         if (story.Rechecks && now.AtMs >= _times.EndOfLease(now))
         {
             var stopped = now with { A = HolderStep.Done };

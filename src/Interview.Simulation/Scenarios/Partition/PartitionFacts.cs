@@ -26,8 +26,11 @@ internal static class PartitionFacts
         "How many clients miss the latest acknowledged write when they read their key after all writes are done.",
         "reads");
 
+    public static readonly FactDefinition Readers = new(
+        "readers", "Who can read", "The sides that answer reads during the split.", string.Empty);
+
     public static readonly ImmutableArray<FactDefinition> Definitions =
-        [Majority, Writers, Served, Unserved, Conflicts, StaleReads];
+        [Majority, Writers, Served, Unserved, Conflicts, StaleReads, Readers];
 
     private const string Nobody = "nobody";
     private const string EverySide = "every side";
@@ -50,7 +53,8 @@ internal static class PartitionFacts
                 Majority.Name,
                 new WholeValue(model.Majority),
                 new FormulaStep("More than half of all votes.", $"floor({model.Votes} / 2) + 1 = {model.Majority}"))
-            .Fact(Writers.Name, new WordValue(DescribeWriters(model)), votesStep)
+            .Fact(Writers.Name, new WordValue(DescribeSides(model, model.Writers)), votesStep)
+            .Fact(Readers.Name, new WordValue(DescribeSides(model, model.Readers)))
             .Fact(
                 Served.Name,
                 new FractionValue(share),
@@ -78,19 +82,18 @@ internal static class PartitionFacts
                     $"{model.StaleReaders.Length} of {model.Nodes} clients"));
     }
 
-    private static string DescribeWriters(PartitionModel model)
+    private static string DescribeSides(PartitionModel model, ImmutableArray<int> sides)
     {
-        var writers = model.Writers;
-        if (writers.IsEmpty)
+        if (sides.IsEmpty)
         {
             return Nobody;
         }
 
-        if (writers.Length == model.Sides.Length)
+        if (sides.Length == model.Sides.Length)
         {
             return EverySide;
         }
 
-        return writers.Length == 2 ? TwoSides : $"side {PartitionModel.Name(writers[0])}";
+        return sides.Length == 2 ? TwoSides : $"side {PartitionModel.Name(sides[0])}";
     }
 }

@@ -34,6 +34,9 @@ public sealed record PartitionModel(
     /// <summary>The zero-based indexes of the sides that serve requests.</summary>
     public ImmutableArray<int> Writers => [.. Enumerable.Range(0, Sides.Length).Where(Answers)];
 
+    /// <summary>The zero-based indexes of the sides that answer reads.</summary>
+    internal ImmutableArray<int> Readers => [.. Enumerable.Range(0, Sides.Length).Where(AnswersReads)];
+
     public bool Progresses => !Writers.IsEmpty;
 
     /// <summary>The zero-based indexes of keys with acknowledged writes on more than one side.</summary>

@@ -44,8 +44,11 @@ public static class RaftElectionFacts
     public static readonly FactDefinition Leader = new(
         "leader", "Leader", "The server that leads the running cluster after its faults, or none.", string.Empty);
 
+    public static readonly FactDefinition Winners = new(
+        "winners", "Winners", "How many servers win the election under the voting rules.", "servers");
+
     internal static readonly ImmutableArray<FactDefinition> Definitions =
-        [Risk, Split, Earliest, Majority, Votes, Voters, CanWin, PossibleLeaders, ServersUp, Leader];
+        [Risk, Split, Earliest, Majority, Votes, Voters, CanWin, PossibleLeaders, ServersUp, Leader, Winners];
 
     private const int Digits = 6;
     private const int Trials = 20_000;

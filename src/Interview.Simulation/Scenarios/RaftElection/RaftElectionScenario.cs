@@ -24,7 +24,14 @@ public sealed class RaftElectionScenario : IPlayableScenario
     public const string Acts = "acts";
     internal const string ClusterSeed = "cluster-seed";
 
+    public const string VotingView = "voting";
+    public const string VoteStorage = "vote-storage";
+    public const string LogCheck = "log-check";
+    public const string WinWith = "win-with";
+    public const string Election = "election";
+
     public const string ClusterIsSafe = "cluster-safe";
+    public const string VotingIsSafe = "voting-safe";
 
     /// <inheritdoc/>
     public string Id => "raft-election";
@@ -63,9 +70,9 @@ public sealed class RaftElectionScenario : IPlayableScenario
         new OneOf(
             View,
             "View",
-            "What the page draws: the odds of a split vote, which the settings above decide, or a running cluster, "
-            + "which those below decide.",
-            [OddsView, ClusterView]),
+            "What the page draws: the odds of a split vote, which the settings above decide; a running cluster, "
+            + "which the next four decide; or one election's votes, which the last four decide.",
+            [OddsView, ClusterView, VotingView]),
         new OneOf(
             Rule, "Rules", "Whether the cluster follows Raft, or a variant that sounds reasonable but isn't safe.",
             [.. RaftCluster.System.Rules.Select(rule => rule.Id)]),
@@ -80,6 +87,19 @@ public sealed class RaftElectionScenario : IPlayableScenario
         },
         new WholeNumber(
             ClusterSeed, "Cluster's seed", "Decides the cluster's random timeouts and delays.", "", 0, 100_000, 7),
+        new OneOf(VoteStorage, "Votes are kept", "Whether a vote survives a restart.", [RaftVoting.OnDisk, "memory"]),
+        new OneOf(
+            LogCheck, "Voters compare",
+            "What a voter compares: the term of the last entry and then the length, only one of them, or nothing.",
+            [RaftVoting.UpToDate, RaftVoting.Length, RaftVoting.LastTerm, "none"]),
+        new OneOf(
+            WinWith, "A candidate needs", "A majority of all servers, a majority of those that answer, or every vote.",
+            [RaftVoting.Majority, RaftVoting.Reachable, "all"]),
+        new OneOf(
+            Election, "Election",
+            "Two candidates run while a voter restarts or the network is split, or one runs with a stale log that's "
+            + "longer or shorter than the others.",
+            [RaftVoting.Restart, RaftVoting.Split, RaftVoting.LongerLog, RaftVoting.ShorterLog]),
     ];
 
     /// <inheritdoc/>
@@ -89,6 +109,7 @@ public sealed class RaftElectionScenario : IPlayableScenario
         new("leader-complete", "Every possible leader has all committed entries."),
         new("quick-election", "Fewer than 1% of first rounds end without a leader."),
         new(ClusterIsSafe, "In the running cluster, a term has one leader, saved writes survive, and reads are fresh."),
+        new(VotingIsSafe, "Under the voting rules, the election has at most one winner, with every committed entry."),
     ];
 
     /// <inheritdoc/>
@@ -142,7 +163,11 @@ public sealed class RaftElectionScenario : IPlayableScenario
         RaftElectionFacts.AddFacts(cluster, run);
         var violation = cluster.Violation;
         run.Verdict(ClusterIsSafe, violation is null, violation?.Happens ?? "Nothing broke in this run.");
-        return run.Result(cluster).Build(RaftElectionTrace.Build(model, seed, violation));
+
+        var voting = new RaftVoting(settings);
+        run.Fact(RaftElectionFacts.Winners.Name, new WholeValue(voting.Winners.Count));
+        run.Verdict(VotingIsSafe, voting.IsSafe, voting.Outcome);
+        return run.Result(cluster).Build(RaftElectionTrace.Build(model, seed, violation, voting));
     }
 
     /// <inheritdoc/>

@@ -28,8 +28,9 @@ internal sealed class RaftElectionTrace
             [.. model.Logs.Select((log, i) => new Lane(RaftElectionModel.Name(i), $"server, log {log}"))]);
     }
 
-    /// <summary>Builds the trace, and notes a violation in the running cluster, whose events it doesn't list.</summary>
-    public static Trace Build(RaftElectionModel model, ulong seed, SandboxViolation? clusterViolation)
+    /// <summary>Builds the trace, and notes any violation in the other views, whose events it doesn't list.</summary>
+    public static Trace Build(
+        RaftElectionModel model, ulong seed, SandboxViolation? clusterViolation, RaftVoting voting)
     {
         var run = new RaftElectionTrace(model, RaftElectionRound.Find(model, seed));
         run.LoseLeader();
@@ -38,6 +39,11 @@ internal sealed class RaftElectionTrace
         if (clusterViolation is not null)
         {
             run._trace.Add(0, TraceEventKind.Violation, $"The running cluster breaks. {clusterViolation.Happens}");
+        }
+
+        if (!voting.IsSafe)
+        {
+            run._trace.Add(0, TraceEventKind.Violation, $"The voting rules fail. {voting.Outcome}");
         }
 
         return run._trace.Build();

@@ -62,6 +62,39 @@ public sealed class LeaseAndFenceScenarioTests
     public void The_run_ends_at_20_s_or_5_s_after_the_write_of_A(string query, string end) =>
         Assert.Equal(end, Ran.Value("lease-and-fence", query, "ends").Text);
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void After_a_crash_B_takes_over_when_a_countdown_of_the_TTL_runs_out(bool renews)
+    {
+        int[] ttls = [6, 9, 15, 30];
+        foreach (var (ttl, crashAt) in ttls.SelectMany(ttl => Enumerable.Range(0, 6).Select(at => (ttl, at))))
+        {
+            var (second, left, renewals) = (0, ttl, 0);
+            while (left > 0)
+            {
+                second++;
+                left--;
+                if (renews && second < crashAt && second % (ttl / 3) == 0)
+                {
+                    left = ttl;
+                    renewals++;
+                }
+            }
+
+            var run = Ran.Scenario(
+                "lease-and-fence", $"crash=on&ttl={ttl}&pause-start={crashAt}&renewal={(renews ? "on" : "off")}");
+
+            Assert.Equal(($"{second - crashAt}", $"{renewals}"), (run.Fact("takeover"), run.Fact("renewals")));
+            Assert.Equal(("never", "B", "none"), (run.Fact("a-writes"), run.Fact("stored"), run.Fact("lost")));
+            Ran.Check(run);
+        }
+    }
+
+    [Fact]
+    public void Waiting_one_more_TTL_delays_the_takeover_by_that_much() =>
+        Assert.Equal("59", Ran.Fact("lease-and-fence", "crash=on&ttl=30&pause-start=1&precaution=wait", "takeover"));
+
     [Fact]
     public void The_reasons_name_the_times_of_the_run() => Assert.Equal(
         [

@@ -7,6 +7,19 @@ namespace Interview.Simulation.Tests.Scenarios.Partition;
 public sealed class PartitionScenarioTests
 {
     [Theory]
+    [InlineData("n=5&a=3&b=2&policy=majority", "side A", "side A")]
+    [InlineData("n=5&a=2&b=3&policy=local-reads", "side B", "every side")]
+    [InlineData("n=4&a=2&b=2&policy=majority", "nobody", "nobody")]
+    [InlineData("n=4&a=2&b=2&policy=local-reads", "nobody", "every side")]
+    [InlineData("n=5&a=3&b=1&policy=old-leader", "two of three sides", "two of three sides")]
+    public void Only_local_reads_let_a_side_read_that_cannot_write(string query, string writers, string readers)
+    {
+        var run = Run(query);
+
+        Assert.Equal((writers, readers), (run.Fact("writers"), run.Fact("readers")));
+    }
+
+    [Theory]
     [InlineData("n=5&a=3&b=2", "60 %", "side A")]
     [InlineData("n=5&a=2&b=3", "60 %", "side B")]
     [InlineData("n=5&a=4&b=1", "80 %", "side A")]

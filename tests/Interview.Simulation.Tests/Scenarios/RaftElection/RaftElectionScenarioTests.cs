@@ -146,6 +146,7 @@ public sealed class RaftElectionScenarioTests
                 "2 entries can be committed, and every possible leader has them: S2 S3 S4 S5.",
                 "With d = 10 ms and w = 150 ms, 2.4% of the first rounds have no winner, not under 1%.",
                 "Nothing broke in this run.",
+                "Only S1 wins term 2, and it has every committed entry.",
             ],
             Run("").Verdicts.Select(verdict => verdict.Reason));
 
