@@ -112,6 +112,10 @@ public sealed class ConcurrentProgram
     /// <summary>Gets the variable that stands for a whole row: its first column.</summary>
     internal int GetFirstColumn(int variable) => int.TrailingZeroCount(_rowMasks[variable]);
 
+    /// <summary>Gets the ID of a marker's row. Markers that share a table are numbered from 1.</summary>
+    internal int GetMarkerId(SharedVariable marker) =>
+        1 + Variables.TakeWhile(other => other != marker).Count(other => other.Table == marker.Table);
+
     /// <summary>Gets the rows that share a row's table, as bits.</summary>
     internal int GetTableMask(int row) => GetMask(variable => variable.Table == Variables[row].Table);
 

@@ -37,10 +37,11 @@ internal static class DeclarationParser
         {
             var hasValue = storage != Storage.Marker && line.TryTake("=");
             var initial = hasValue ? line.ReadLiteral().Number : 0;
+            var sharesTable = storage == Storage.Marker && line.TryTake("in");
             return new SharedVariable(name, initial)
             {
                 Storage = storage,
-                Table = name,
+                Table = sharesTable ? line.ReadName("the name of a table") : name,
                 Column = null,
                 IsMissing = storage == Storage.Key && !hasValue,
             };

@@ -191,6 +191,8 @@ public static class ProgramText
 
     private static string Format(SharedVariable variable, string initial) => variable switch
     {
+        { Storage: Storage.Marker, Key: null } when variable.Table != variable.Name =>
+            $"marker {variable.Name} in {variable.Table}",
         { Storage: Storage.Marker } => $"marker {variable.Name}",
         { IsMissing: true } => $"key {variable.Name}",
         { Storage: Storage.Key } => $"key {variable.Name} = {initial}",

@@ -72,9 +72,14 @@ internal static class StorageRules
         return other.Table != variable.Table || other.Column != variable.Column || !CanShareTable(variable, other);
     }
 
-    /// <summary>Whether two variables are rows of one column, or differently named columns of one row.</summary>
+    /// <summary>Whether two variables are markers, rows of one column, or differently named columns of a row.</summary>
     private static bool CanShareTable(SharedVariable variable, SharedVariable other)
     {
+        if (variable.Storage == Storage.Marker && other.Storage == Storage.Marker)
+        {
+            return other.Key is null;
+        }
+
         if (variable.Storage != Storage.Row || other.Storage != Storage.Row)
         {
             return false;

@@ -74,6 +74,11 @@ public sealed class CommandFormatter(ConcurrentProgram program, ExecutedStatemen
             return $"WHERE {string.Join(" AND ", ListConditions(key))}";
         }
 
+        if (row.Storage == Storage.Marker)
+        {
+            return $"WHERE id = {program.GetMarkerId(row)}";
+        }
+
         return row.Column is null ? "WHERE id = 1" : $"WHERE name = '{row.Name}'";
     }
 
@@ -83,7 +88,7 @@ public sealed class CommandFormatter(ConcurrentProgram program, ExecutedStatemen
     private Command FormatInsert(Insert insert, SharedVariable marker)
     {
         const string IgnoreConflict = "ON CONFLICT DO NOTHING";
-        var values = "VALUES (1)";
+        var values = $"VALUES ({program.GetMarkerId(marker)})";
         if (marker.Key is not null)
         {
             var parts = marker.Key.Values;

@@ -36,6 +36,16 @@ public abstract class RaceProgram
     /// <summary>Runs all steps of the first client, and none of the others'.</summary>
     internal RaceRun RunFirstClient() => RaceRun.Start(System, System.Program.Threads[0].Steps.Select(_ => 0));
 
+    /// <summary>Stalls the first client where that blocks the most others, and runs those as far as they can.</summary>
+    internal RaceRun StallFirstClient()
+    {
+        var threads = System.Program.Threads;
+        var others = threads.Index().Skip(1).SelectMany(thread => thread.Item.Steps.Select(_ => thread.Index));
+        return Enumerable.Range(0, threads[0].Steps.Length)
+            .Select(steps => RaceRun.Start(System, Enumerable.Repeat(0, steps).Concat(others)))
+            .MaxBy(run => run.Last.Queue.Count)!;
+    }
+
     internal IModel ToModel() => System.ToModel(
     [
         .. Invariants.Select(invariant => invariant.IsAlways

@@ -48,6 +48,13 @@ internal sealed class RaceRunBuilder(IScenario scenario, Settings settings, ulon
         return this;
     }
 
+    /// <summary>Sets a fact to the number of clients that have to wait while the first one stalls.</summary>
+    public RaceRunBuilder Blocked(string name)
+    {
+        var stalled = program.StallFirstClient();
+        return Fact(name, new WholeValue(stalled.Last.Queue.Count), stalled);
+    }
+
     /// <summary>Judges the program's invariants over every order.</summary>
     public RaceRunBuilder CheckInvariants()
     {

@@ -106,6 +106,18 @@ public sealed class RaceNarratorTests
         Assert.Equal(RaceSelection.Parse(order).Order, RaceNarrator.Find(key.Scenario, key.Settings)!.View.Run.Order);
     }
 
+    [Fact]
+    public void Two_ids_are_two_rows_of_one_table()
+    {
+        var scenario = ScenarioCatalog.Find("duplicate-delivery")!;
+        var board = RaceNarrator.Find(scenario, Settings.Read(scenario, "id=delivery").Settings)!.View.Board;
+        var commands = board.Cards.SelectMany(card => card.Commands).Select(command => command.Text).ToList();
+
+        Assert.Contains("SELECT count(*) FROM processed WHERE id = 2;", commands);
+        Assert.Contains("INSERT INTO processed VALUES (1) ON CONFLICT DO NOTHING;", commands);
+        Assert.Contains("INSERT INTO processed VALUES (2) ON CONFLICT DO NOTHING;", commands);
+    }
+
     /// <summary>Reads a fact off the board as a learner would, or returns null if it isn't there to read.</summary>
     private static string? ReadFromBoard(string fact, RaceView view, Settings settings)
     {
@@ -125,10 +137,12 @@ public sealed class RaceNarratorTests
             "lowest" or "highest" or "lowest-stock" or "successes" or "final" => ending[0],
             "most-lost" => settings.Whole("clients") - aborted - Parse(ending[0]),
             "most-aborted" => aborted,
+            "most-sold" when view.Board.Columns.Last().Name == "sold" => ending[^1],
             "most-sold" => settings.Whole("stock") - Parse(ending[0]),
             "order-takes" => cards.Count(card => card.Client == 0 && card.Result.StartsWith("Buys", Ordinal)),
             "fewest-on-call" => ending.Take(settings.Whole("doctors")).Sum(Parse),
-            "most-effects" or "effects-in-sequence" => ending[1],
+            "most-effects" or "effects-in-sequence" => ending[^1],
+            "blocked" => cards.Where(card => card.WaitsFor == 0).DistinctBy(card => card.Client).Count(),
             "messages" => published.Count,
             "most-skipped" => GetEventCount(settings) - published.Distinct(StringComparer.Ordinal).Count(),
             "schedules" or "orders" when view.Race.Total <= int.MaxValue => view.Race.Total,

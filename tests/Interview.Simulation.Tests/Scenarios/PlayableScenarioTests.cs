@@ -119,10 +119,17 @@ public sealed class PlayableScenarioTests
         "lease-and-fence" when !settings.IsOn("fencing") => false,
         "lease-and-fence" when invariant == "no-lost-write" && !settings.IsOn("announce") =>
             run.Verdict(invariant).Holds && !CanWriteBeforeB(run, settings),
-        "two-phase-commit" when invariant == "nobody-waits" && settings.Whole("no") > 0 =>
-            settings.IsOn("replicated") || settings.IsOn("peers") || settings.Text("crash") is "p0" or "p5" or "none",
+        "two-phase-commit" when settings.Whole("no") > 0 => (invariant, settings.Text("on-timeout")) switch
+        {
+            ("nobody-waits", "wait") => settings.IsOn("replicated") || LearnsOfTheNo(settings),
+            ("atomic", "commit") => LearnsOfTheNo(settings),
+            _ => run.Verdict(invariant).Holds,
+        },
         _ => run.Verdict(invariant).Holds,
     };
+
+    private static bool LearnsOfTheNo(Settings settings) =>
+        settings.IsOn("peers") || settings.Text("crash") is "p0" or "p5" or "none";
 
     private static bool CanWriteBeforeB(ScenarioRun run, Settings settings) =>
         settings.Whole("pause-start") < double.Parse(run.Find("lease-ends")!.Value.Text, CultureInfo.InvariantCulture);

@@ -7,7 +7,7 @@ namespace Interview.Playback.Narrators.Commits;
 
 /// <summary>Draws the steps of a two-phase commit.</summary>
 /// <param name="names">The databases' names.</param>
-/// <param name="outcome">How the transaction ends: "commit" or "abort".</param>
+/// <param name="outcome">The coordinator's decision: "commit" or "abort".</param>
 internal sealed class CommitSceneBuilder(
     CommitTimeline timeline, Settings settings, IReadOnlyList<string> names, string outcome)
 {
@@ -113,7 +113,8 @@ internal sealed class CommitSceneBuilder(
         var hasStandby = IsReplicated && timeline.LateDecisions.Count > 0;
         string[] labels = hasStandby ? ["standby takes over", "standby"] : ["down"];
         scene.Spans.Add(new Span(CoordinatorLane, outage.From, outage.To, Style.Down, labels));
-        ChangeStates(outage.Events.Except(answers), outage.From + PeerInset);
+        ChangeStates(outage.Events.Except(answers).Except(timeline.Guesses), outage.From + PeerInset);
+        ChangeStates(timeline.Guesses, outage.To - (PeerInset / 2));
         ChangeStates(answers, outage.To - PeerInset);
 
         // The picture has no room for messages among the databases that share a side.
@@ -123,7 +124,8 @@ internal sealed class CommitSceneBuilder(
             AddQuestion(scene, outage, Math.Min(1, CommitTimeline.GetDatabase(crossing)), Decision, outcome);
         }
 
-        if (IsReplicated || timeline.LateDecisions.Count == 0)
+        var isBlocked = !IsReplicated && timeline.LateDecisions.Count > 0;
+        if (!isBlocked && timeline.Guesses.Count == 0)
         {
             return;
         }

@@ -37,7 +37,12 @@ internal sealed class CommitTimeline
 
         var lateDecisions = decisions.FindAll(decision => decision.Cause!.Number > crashNumber);
         Crash = Add(CommitStepKind.Crash, [.. changes.Except(votes).Except(decisions)], crash);
-        if (log?.Number > crashNumber && lateDecisions.Count > 0)
+        Guesses =
+        [
+            .. Crash.Events.Where(change => change.Kind == TraceEventKind.Timer)
+                .Where(timeout => votes.Exists(vote => vote.Lane == timeout.Lane)),
+        ];
+        if (log?.Number > crashNumber && lateDecisions.Count + Guesses.Count > 0)
         {
             Add(CommitStepKind.Log, [log]);
         }
@@ -53,6 +58,9 @@ internal sealed class CommitTimeline
 
     /// <summary>The events in which a database hears the decision from a coordinator after the crash.</summary>
     public IReadOnlyList<RunEvent> LateDecisions { get; } = [];
+
+    /// <summary>The events in which a database in doubt times out, and decides on its own.</summary>
+    public IReadOnlyList<RunEvent> Guesses { get; } = [];
 
     /// <summary>The events in which a database in doubt learns the outcome from another one.</summary>
     public IReadOnlyList<RunEvent> PeerAnswers =>

@@ -14,7 +14,7 @@ internal static class SteeredCommitScene
         var lanes = new SteeredLanes(run, [], GetLabel);
         lanes.AddValues("state", (bar, _) => StylePhase(bar));
         lanes.AddMarks(runEvent => runEvent.Data is CommitDecision, "logged");
-        lanes.AddViolation("the crash blocks the transaction");
+        lanes.AddViolation("the crash blocks or splits the transaction");
         return lanes.Picture;
     }
 

@@ -20,6 +20,10 @@ internal sealed class TwoPhaseCommitNarrator : Narrator
 
     private bool IsReplicated => HasSetting("replicated");
 
+    private bool Guesses => !HasSetting("on-timeout", "wait");
+
+    private bool IsAtomic => Holds("atomic");
+
     private string All => GetInt("n") == 2 ? "both" : "all";
 
     private string AllDatabases => GetInt("n") == 2 ? "Both databases" : $"All {GetInt("n")} databases";
@@ -36,7 +40,7 @@ internal sealed class TwoPhaseCommitNarrator : Narrator
             reason,
             new KeyFigure("Blocked databases", $"{GetFact("in-doubt")} of {GetInt("n")}"),
             new KeyFigure("In doubt after crash", doubt),
-            CreateFigure("Final outcome", "outcome"))
+            new KeyFigure("Final outcome", IsAtomic ? Prose.Capitalize(Outcome) : "Split"))
         {
             Hint = ChooseHint(),
             SuggestedSetting = InvariantHolds ? null : "replicated",
@@ -66,8 +70,8 @@ internal sealed class TwoPhaseCommitNarrator : Narrator
         foreach (var step in Timeline.Steps)
         {
             var (name, happens, why) = Narrate(step);
-            var blocks = step == Timeline.Crash && !InvariantHolds;
-            yield return new Moment(happens, why, Actions: [], blocks ? false : null, step.LastEvent)
+            var breaks = step == Timeline.Crash && !(InvariantHolds && IsAtomic);
+            yield return new Moment(happens, why, Actions: [], breaks ? false : null, step.LastEvent)
             {
                 At = step.To + (CommitTimeline.Gap / 2),
                 Name = name,
@@ -77,12 +81,18 @@ internal sealed class TwoPhaseCommitNarrator : Narrator
 
     private DesignOutcome Judge()
     {
-        if (Timeline.Crash is not null)
+        if (!IsAtomic)
         {
-            return JudgeDesign(isSafe: IsReplicated);
+            return DesignOutcome.Breaks;
         }
 
-        return IsReplicated || GetInt("no") > 0 ? DesignOutcome.Holds : DesignOutcome.Normal;
+        var isSafe = IsReplicated && !Guesses;
+        if (Timeline.Crash is not null)
+        {
+            return JudgeDesign(isSafe);
+        }
+
+        return isSafe || GetInt("no") > 0 ? DesignOutcome.Holds : DesignOutcome.Normal;
     }
 
     private string ChooseHint()
@@ -115,6 +125,11 @@ internal sealed class TwoPhaseCommitNarrator : Narrator
 
     private (string Sentence, string Reason) DescribeCrash()
     {
+        if (Timeline.Guesses.Count > 0)
+        {
+            return DescribeGuess();
+        }
+
         if (!InvariantHolds)
         {
             return (
@@ -135,6 +150,15 @@ internal sealed class TwoPhaseCommitNarrator : Narrator
         }
 
         return DescribeHarmlessCrash();
+    }
+
+    private (string Sentence, string Reason) DescribeGuess()
+    {
+        var guess = Settings.Text("on-timeout");
+        var guessers = Describe(Timeline.Guesses, $"times out and {guess}s", $"time out and {guess}");
+        return IsAtomic
+            ? ($"{guessers}, which happens to be the decision.", "After a yes, a timeout says nothing about it.")
+            : ($"{guessers}, but the decision is to {Outcome}.", "After a yes, a database can't decide on its own.");
     }
 
     private (string Sentence, string Reason) DescribeHarmlessCrash()
@@ -203,7 +227,9 @@ internal sealed class TwoPhaseCommitNarrator : Narrator
     {
         if (Timeline.IsLate(step))
         {
-            return "The log had no decision, so no one can have committed.";
+            return IsAtomic
+                ? "The log had no decision, so no one can have committed."
+                : "The log had no decision, so no one should have committed.";
         }
 
         return Outcome == "commit"

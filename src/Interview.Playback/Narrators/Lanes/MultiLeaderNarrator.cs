@@ -38,7 +38,7 @@ internal sealed class MultiLeaderNarrator : LanesNarrator
         var conflicts = Prose.FormatPercent(GetFact("conflict-share"));
         var delay = $"[delay|{GetInt("delay")} ms]";
         var load = $"At [rate|{Settings.Text("rate")}/s] and {delay}";
-        var wait = HasSetting("policy", "home-region") ? $"{2 * GetInt("delay")} ms" : "None";
+        var wait = GetFact("wait") > 0 ? $"{GetFact("wait")} ms" : "None";
         var (sentence, formula) = Settings.Text("policy") switch
         {
             "lww" => (
@@ -132,7 +132,7 @@ internal sealed class MultiLeaderNarrator : LanesNarrator
                 + "conflict, and your code has to merge them."),
             _ => CreateEnding(
                 "B's write is saved, and B knows that it replaced \"eggs\".",
-                $"There's no conflict, but every write from the east waits {2 * GetInt("delay")} ms."),
+                $"There's no conflict, but every write from the east waits {GetFact("wait")} ms."),
         };
     }
 

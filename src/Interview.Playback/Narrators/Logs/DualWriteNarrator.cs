@@ -15,6 +15,10 @@ internal sealed class DualWriteNarrator : SnapshotsNarrator
 
     private bool HasRelay => HasSetting("order", "outbox") || HasSetting("order", "cdc");
 
+    private bool MarksFirst => HasRelay && HasSetting("mark-first");
+
+    private bool IsSafe => HasRelay && !MarksFirst && HasSetting("dedup");
+
     public override IReadOnlyList<Slot> Slots => [Producer, Item, Consumer, Effect];
 
     private Slot Producer => GetSlot("producer", "user service");
@@ -42,7 +46,7 @@ internal sealed class DualWriteNarrator : SnapshotsNarrator
     {
         var ending = NarrateEnding(GetFact("row") > 0, (int)GetFact("effects")).Moment;
         return new(
-            JudgeDesign(isSafe: HasRelay && HasSetting("dedup"), hasFailedOperation: GetFact("row") == 0),
+            JudgeDesign(isSafe: IsSafe, hasFailedOperation: GetFact("row") == 0),
             ending.Happens,
             ending.Why.TrimEnd('.'),
             CreateFigure("User saved", "row"),
@@ -67,6 +71,14 @@ internal sealed class DualWriteNarrator : SnapshotsNarrator
             "Whatever it had only in memory is gone.",
             $"{Producer.Label} down",
             $"{Producer.Label}: crashes"),
+        { Lane: "relay", Kind: TraceEventKind.Crash } when MarksFirst => CreateSnapshot(
+            runEvent,
+            "Mark it as done, and crash",
+            "The relay marks the event as done, and crashes before publishing it.",
+            "After a restart, it finds nothing left to publish.",
+            "Database -> Relay: event",
+            "Relay: marks, crashes",
+            FormatCells("Database", [Item.Text])),
         _ => null,
     };
 
@@ -114,7 +126,7 @@ internal sealed class DualWriteNarrator : SnapshotsNarrator
             (_, 0) => (
                 "Nothing ever publishes the event",
                 $"The {Item} is saved, but the event is lost, so there's no {Effect}.",
-                "No transaction covers both writes."),
+                MarksFirst ? "The relay let go of it before the broker had it." : "No transaction covers both writes."),
             (_, > 1) => (
                 "Both take effect",
                 $"The {Item} is saved once, but there are two {Effect.Plural}.",
@@ -144,7 +156,7 @@ internal sealed class DualWriteNarrator : SnapshotsNarrator
             return ("Skip the repeat", once, "The event arrives twice, and is deduplicated by ID.");
         }
 
-        if (HasSetting("dedup"))
+        if (IsSafe)
         {
             return ("Deliver it", once, $"One commit covers both the {Item} and the event.");
         }
@@ -152,7 +164,9 @@ internal sealed class DualWriteNarrator : SnapshotsNarrator
         return (
             "Deliver it",
             $"There's one {Effect}, but only because the relay doesn't crash.",
-            "A relay can publish twice, and nothing deduplicates.");
+            MarksFirst
+                ? "It marks the event as done before the broker has it."
+                : "A relay can publish twice, and nothing deduplicates.");
     }
 
     private string FormatCount(string node, string item, int count) => count switch

@@ -25,6 +25,12 @@ internal sealed class HotKeyNarrator : Narrator
 
     private string HotItems => Model.HotKeys == 1 ? $"hot {Item}" : $"top {Item.FormatCount(Model.HotKeys)}";
 
+    /// <summary>Whether requests without the key load the busiest shard more than the hot keys do.</summary>
+    private bool IsMostlyScattered => Model.Scattered > Model.Loads.GetHotKeyLoad(Model.Loads.Hottest);
+
+    /// <summary>Whether the busiest shard is so close to the average that their labels would overlap.</summary>
+    private bool IsEven => Model.Loads.HottestShare.Value * Model.Shards < 1.05 * Model.Loads.ShardsPerRequest;
+
     public override double GetTime(int number) => number < Events.Count - 1 ? 1 : End;
 
     public override StageScene Draw(Situation situation)
@@ -38,10 +44,10 @@ internal sealed class HotKeyNarrator : Narrator
             shard, loads.GetOtherKeysLoad(shard), loads.GetHotKeyLoad(shard), isHottest: shard == loads.Hottest));
 
         // Requests that a cache absorbs reach no shard, so the average can be less than a fair share.
-        var average = Enumerable.Range(0, Model.Shards)
-            .Average(shard => loads.GetOtherKeysLoad(shard) + loads.GetHotKeyLoad(shard));
+        var average = loads.ShardsPerRequest / Model.Shards;
+        var legend = IsMostlyScattered ? $"Purple: {Request.Plural} without the key" : $"Yellow: the {HotItems}";
         return new BarsScene(
-            $"Load on {Node.FormatCount(Model.Shards)}. Yellow: the {HotItems}",
+            $"Load on {Node.FormatCount(Model.Shards)}. {legend}",
             100 * Math.Min(1, Model.Capacity),
             $"{Node.WithArticle} can take {Prose.FormatPercent(Math.Min(1, Model.Capacity))}",
             [.. columns])
@@ -58,6 +64,7 @@ internal sealed class HotKeyNarrator : Narrator
             + (InvariantHolds ? "and keeps up." : "and is overloaded."),
         $"[5|{Prose.FormatPercent(Model.Loads.GetHotKeyLoad(Model.Loads.Hottest))} {HotItems}] + "
             + $"[0|{Prose.FormatPercent(Model.Loads.GetOtherKeysLoad(Model.Loads.Hottest))} other {Item.Plural}] "
+            + (Model.Scattered > 0 ? $"+ [1|{Prose.FormatPercent(Model.Scattered)} without the key] " : "")
             + $"{(InvariantHolds ? '≤' : '>')} [headroom|{Prose.FormatPercent(Math.Min(1, Model.Capacity))} capacity]",
         new("Hot key's traffic", FormatShare("top-share")),
         new("Reading it takes", Prose.FormatCount(GetFact("gathers"), "lookup")),
@@ -85,13 +92,14 @@ internal sealed class HotKeyNarrator : Narrator
     {
         BarSegment[] segments =
         [
+            new BarSegment(100 * Model.Scattered) { Hue = 1 },
             new BarSegment(100 * otherKeysLoad),
             new BarSegment(100 * hotKeyLoad) { From = 1, To = End, Hue = 5 },
         ];
         return new Column(Array.FindAll(segments, segment => segment.Value > 0))
         {
             Name = isHottest ? [$"{Node.Label} {shard + 1}"] : null,
-            Label = isHottest ? FormatShare("hottest-share") : null,
+            Label = isHottest && !IsEven ? FormatShare("hottest-share") : null,
         };
     }
 
@@ -100,9 +108,10 @@ internal sealed class HotKeyNarrator : Narrator
         var timesFair = GetFact("times-fair");
         var roundsToOne = timesFair < 1.005;
         var share = roundsToOne ? "its fair share" : $"{Prose.FormatNumber(timesFair)} times its fair share";
-        return InvariantHolds
-            ? $"That's {share}, and within its capacity."
-            : $"That's {share}. A hash spreads keys, not popularity.";
+        var cause = IsMostlyScattered
+            ? "A request without the key goes to every shard."
+            : "A hash spreads keys, not popularity.";
+        return InvariantHolds ? $"That's {share}, and within its capacity." : $"That's {share}. {cause}";
     }
 
     private string Rule => Settings.Text("remedy") switch

@@ -20,7 +20,7 @@ internal sealed class LastItemNarrator : RaceNarrator
     protected override string Messages => $"""
         failure "{Failure.Label}." when qty < 0
         failure "{GetName(0)}'s retry {Verb.ThirdPerson} a second {Item}." when Taken = 2
-        failure "{GetName(0)} got {Item.WithArticle}, but its retry is told that it's {Refusal}."
+        failure "{OtherFailure}."
         success "No {Item} is handed out twice, and no {Actor} gets two."
         """;
 
@@ -28,6 +28,10 @@ internal sealed class LastItemNarrator : RaceNarrator
         Program.Level is null && !HasSetting("isolation", "default")
             ? "The isolation setting doesn't apply to a lost reply, which runs at PostgreSQL's Read Committed."
             : "";
+
+    private string OtherFailure => Program.IgnoresRowCount
+        ? $"An UPDATE changes no row, and {Failure} anyway"
+        : $"{GetName(0)} got {Item.WithArticle}, but its retry is told that it's {Refusal}";
 
     private Slot Actor => GetLabelSlot("actor", "buyer");
 
@@ -49,6 +53,14 @@ internal sealed class LastItemNarrator : RaceNarrator
                 DesignOutcome.Lucky,
                 $"This only works because there's {Item.WithArticle} for every {Actor}.",
                 $"With fewer {Item.Plural} than {Actor.Plural}, every check can still pass.");
+        }
+
+        if (Program.IgnoresRowCount && View.Race.Outcome == RaceOutcome.Works)
+        {
+            return new(
+                DesignOutcome.Lucky,
+                $"This only works because there's {Item.WithArticle} for every {Actor}.",
+                "An UPDATE that changes no row isn't an error, so you have to check the row count.");
         }
 
         return result;

@@ -8,7 +8,9 @@ internal sealed record SagaEvent(SagaEventKind Kind, int Step = 0)
     /// <param name="fails">Whether the step after those fails.</param>
     /// <param name="undoFails">Whether the first compensation fails once.</param>
     /// <param name="givesUp">Whether the saga stops there.</param>
-    public static IEnumerable<SagaEvent> List(int committed, bool fails, bool undoFails, bool givesUp, bool hasReader)
+    /// <param name="pivot">The one-based step that can't be undone, or 0.</param>
+    public static IEnumerable<SagaEvent> List(
+        int committed, bool fails, bool undoFails, bool givesUp, bool hasReader, int pivot)
     {
         for (var step = 0; step < committed; step++)
         {
@@ -33,6 +35,12 @@ internal sealed record SagaEvent(SagaEventKind Kind, int Step = 0)
 
         for (var step = committed - 1; step >= 0 && !givesUp; step--)
         {
+            if (step == pivot - 1)
+            {
+                yield return new(SagaEventKind.CannotUndo, step);
+                yield break;
+            }
+
             yield return new(SagaEventKind.Undo, step);
         }
     }
@@ -44,6 +52,7 @@ internal enum SagaEventKind
     Read,
     Fail,
     UndoFails,
+    CannotUndo,
     Undo,
     Finish,
 }

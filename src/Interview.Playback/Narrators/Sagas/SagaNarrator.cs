@@ -9,11 +9,11 @@ internal sealed class SagaNarrator : Narrator
 {
     public override IReadOnlyList<Slot> Slots => Words.All;
 
-    private SagaWords Words => field ??= SagaWords.Create(GetSlot, GetInt("n"));
+    private SagaWords Words => field ??= SagaWords.Create(GetSlot, GetInt("n"), Pivot);
 
     private SagaEvent[] Steps => field ??=
     [
-        .. SagaEvent.List(Committed, fails: GetInt("k") > 0, UndoFails, GivesUp, HasSetting("reader")),
+        .. SagaEvent.List(Committed, fails: GetInt("k") > 0, UndoFails, GivesUp, HasSetting("reader"), Pivot),
     ];
 
     private SagaScene Scene => field ??= new SagaSceneBuilder(Steps, Settings, Words).Build();
@@ -22,13 +22,18 @@ internal sealed class SagaNarrator : Narrator
 
     private bool UndoFails => GetFact("compensations") > 0 && GetDouble("q") > 0;
 
-    private bool GivesUp => Run.Find("outcome")!.Value.Text == SagaScenario.HalfCompensated;
+    private int Pivot => GetInt("pivot");
+
+    private bool IsLeftOver => Run.Find("outcome")!.Value.Text == SagaScenario.HalfCompensated;
+
+    private bool GivesUp => IsLeftOver && UndoFails && !HasSetting("retry");
 
     private bool IsMisled => !Holds("no-dirty-read");
 
     /// <summary>Whether the saga would end cleanly, whichever step failed.</summary>
-    private bool IsSafe =>
-        (HasSetting("retry") || GetDouble("q") == 0) && (HasSetting("pending") || !HasSetting("reader"));
+    private bool IsSafe => (HasSetting("retry") || GetDouble("q") == 0)
+        && (HasSetting("pending") || !HasSetting("reader"))
+        && (Pivot == 0 || Pivot == GetInt("n"));
 
     public override ScenarioResult Summarize()
     {
@@ -94,6 +99,13 @@ internal sealed class SagaNarrator : Narrator
                 "An undo is a request like any other. It can fail, and [retry|nothing retries it].");
         }
 
+        if (IsLeftOver)
+        {
+            return (
+                $"Step {GetInt("k")} fails, but it's too late to undo step {Pivot}.",
+                "A step that [pivot|can't be undone] belongs after every step that can fail.");
+        }
+
         if (IsMisled)
         {
             return (
@@ -143,6 +155,11 @@ internal sealed class SagaNarrator : Narrator
             return ("Turn on Retry cancellations.", "retry");
         }
 
+        if (IsLeftOver)
+        {
+            return ("Under More settings, move the step that can't be undone.", null);
+        }
+
         if (IsMisled)
         {
             return ("Turn on Pending states.", "pending");
@@ -186,6 +203,8 @@ internal sealed class SagaNarrator : Narrator
                 GivesUp
                     ? "Nothing retries it, so something stays booked for a trip that isn't happening."
                     : "The saga tries again, so canceling twice has to be harmless."),
+            SagaEventKind.CannotUndo =>
+                ("No undo", $"The {name} can't be canceled.", "After this step, a saga has to be able to finish."),
             SagaEventKind.Undo =>
                 ("Undo", $"The {name} is canceled.", "That's a compensation: a new transaction, such as a refund."),
             _ => (

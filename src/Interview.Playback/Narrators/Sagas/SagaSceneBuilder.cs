@@ -54,6 +54,7 @@ internal sealed class SagaSceneBuilder(IReadOnlyList<SagaEvent> events, Settings
 
     private Card CreateUndo(int step)
     {
+        var isPivot = step + 1 == settings.Whole(SagaScenario.Pivot);
         var target = UndoCanFail
             ? new TapTarget("Let the cancellation work", "q=0")
             : new TapTarget("Make the cancellation fail", "q=0.5")
@@ -62,9 +63,9 @@ internal sealed class SagaSceneBuilder(IReadOnlyList<SagaEvent> events, Settings
             };
         var card = new Card(words.IsTrip ? [$"Cancel {words.GetName(step)}", "Cancel"] : ["Undo"])
         {
-            Target = step == FailingStep - 2 ? target : null,
+            Target = step == FailingStep - 2 && !isPivot ? target : null,
         };
-        card.States.Add(new State(0, Style.Idle, "if needed"));
+        card.States.Add(new State(0, Style.Idle, isPivot ? "impossible" : "if needed"));
         return card;
     }
 
@@ -106,6 +107,9 @@ internal sealed class SagaSceneBuilder(IReadOnlyList<SagaEvent> events, Settings
             case SagaEventKind.UndoFails:
                 Reach(scene.Undos[sagaEvent.Step], time, Style.Failed, "failed");
                 break;
+            case SagaEventKind.CannotUndo:
+                Reach(scene.Undos[sagaEvent.Step], time, Style.Failed, "impossible");
+                break;
             case SagaEventKind.Undo:
                 var undo = scene.Undos[sagaEvent.Step];
                 Reach(undo, time, Style.Undo, undo.ReachedAt is null ? "done" : "2nd try");
@@ -124,7 +128,7 @@ internal sealed class SagaSceneBuilder(IReadOnlyList<SagaEvent> events, Settings
 
     private void Finish(SagaScene scene, SagaEvent last, double at)
     {
-        if (last.Kind == SagaEventKind.UndoFails)
+        if (last.Kind is SagaEventKind.UndoFails or SagaEventKind.CannotUndo)
         {
             var text = IsPending ? "still held" : $"still {words.Done}";
             AddStates(scene.Steps.Take(last.Step + 1), new State(at, Style.Left, text));

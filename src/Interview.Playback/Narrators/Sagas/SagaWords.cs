@@ -15,7 +15,9 @@ internal sealed record SagaWords(
     /// <summary>Whether the steps are the scenario's own bookings, and not a question's.</summary>
     public bool IsTrip => Item.IsDefault && Steps.All(step => step.IsDefault);
 
-    public static SagaWords Create(Func<string, string, Slot> getSlot, int steps) => new(
+    /// <summary>Reads the slots.</summary>
+    /// <param name="pivot">The one-based step that can't be undone, or 0.</param>
+    public static SagaWords Create(Func<string, string, Slot> getSlot, int steps, int pivot) => new(
         getSlot("item", "trip"),
         getSlot("verb", "book"),
         getSlot("done", "booked"),
@@ -23,8 +25,19 @@ internal sealed record SagaWords(
         getSlot("notice", "email"),
         getSlot("claim", "your flight is booked"),
         getSlot("leak", "confirmed the flight"),
-        [.. Bookings.Take(steps).Select((booking, index) => getSlot($"step-{index + 1}", booking))]);
+        [.. Enumerable.Range(1, steps).Select(step => getSlot(GetSlotName(step, pivot), Bookings[step - 1]))]);
 
     /// <summary>A step's name within a sentence.</summary>
     public string GetName(int step) => IsTrip ? Steps[step].Text.ToLowerInvariant() : Steps[step].Text;
+
+    /// <summary>The pivot has its own slot, so that each name stays with its step when the pivot moves.</summary>
+    private static string GetSlotName(int step, int pivot)
+    {
+        if (step == pivot)
+        {
+            return "pivot";
+        }
+
+        return $"step-{(pivot > 0 && step > pivot ? step - 1 : step)}";
+    }
 }

@@ -39,9 +39,14 @@ internal sealed class DualWriteRun
 
         _trace = new TraceBuilder([.. lanes]);
         Serve();
-        if (HasRelay && HasRow)
+        var relayCrashes = settings.IsOn(DualWriteScenario.RelayDuplicates);
+        if (HasRelay && HasRow && settings.IsOn(DualWriteScenario.MarkFirst))
         {
-            RunRelay(settings.IsOn(DualWriteScenario.RelayDuplicates));
+            RunRelayThatMarksFirst(relayCrashes);
+        }
+        else if (HasRelay && HasRow)
+        {
+            RunRelay(relayCrashes);
         }
 
         Consume(settings.IsOn(DualWriteScenario.Dedup));
@@ -61,6 +66,8 @@ internal sealed class DualWriteRun
     public bool IsPublished => Deliveries > 0;
 
     public Trace Trace => _trace.Build();
+
+    private bool IsOutbox => _order == DualWriteScenario.Outbox;
 
     private void Serve()
     {
@@ -124,28 +131,48 @@ internal sealed class DualWriteRun
     }
 
     /// <summary>Runs the relay, which publishes the stored event and records its progress.</summary>
-    private void RunRelay(bool repeats)
+    private void RunRelay(bool crashes)
     {
-        var isOutbox = _order == DualWriteScenario.Outbox;
-        Fetch(isOutbox);
+        Fetch();
         Publish(Relay);
-        if (repeats)
+        if (crashes)
         {
-            _trace.Add(
-                Relay, TraceEventKind.Crash,
-                isOutbox
-                    ? "The relay crashes before it has marked the entry."
-                    : "The relay crashes before it has stored its log position.");
-            _trace.Add(
-                Relay, TraceEventKind.Restart,
-                isOutbox
-                    ? "The relay restarts and looks for unpublished entries."
-                    : "The relay restarts from its last checkpoint.");
-            Fetch(isOutbox);
+            CrashRelay(IsOutbox ? "marked the entry" : "stored its log position");
+            Fetch();
             Publish(Relay);
         }
 
-        if (isOutbox)
+        RecordProgress();
+    }
+
+    /// <summary>Runs a relay that records its progress first, so that a restart finds nothing left to do.</summary>
+    private void RunRelayThatMarksFirst(bool crashes)
+    {
+        Fetch();
+        RecordProgress();
+        if (crashes)
+        {
+            CrashRelay("published the event");
+        }
+        else
+        {
+            Publish(Relay);
+        }
+    }
+
+    private void CrashRelay(string nextStep)
+    {
+        _trace.Add(Relay, TraceEventKind.Crash, $"The relay crashes before it has {nextStep}.");
+        _trace.Add(
+            Relay, TraceEventKind.Restart,
+            IsOutbox
+                ? "The relay restarts and looks for unpublished entries."
+                : "The relay restarts from its last checkpoint.");
+    }
+
+    private void RecordProgress()
+    {
+        if (IsOutbox)
         {
             Exchange(Relay, Database, "The relay marks the entry as published.", "The update is committed.");
         }
@@ -155,9 +182,9 @@ internal sealed class DualWriteRun
         }
     }
 
-    private void Fetch(bool isOutbox)
+    private void Fetch()
     {
-        if (isOutbox)
+        if (IsOutbox)
         {
             Exchange(Database, Relay, "The database returns the outbox entry.", "The relay reads the entry.");
         }

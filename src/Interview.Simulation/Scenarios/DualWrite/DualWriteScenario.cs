@@ -11,6 +11,7 @@ internal sealed class DualWriteScenario : IPlayableScenario
     internal const string CrashPoint = "crash";
     internal const string RelayDuplicates = "relay-duplicates";
     internal const string Dedup = "dedup";
+    internal const string MarkFirst = "mark-first";
     internal const string DatabaseFirst = "db-then-broker";
     internal const string BrokerFirst = "broker-then-db";
     internal const string Outbox = "outbox";
@@ -37,12 +38,15 @@ internal sealed class DualWriteScenario : IPlayableScenario
             "When the service crashes for good. With an outbox or CDC, its first write is its only one.",
             ["between", "none", "before", "after"]),
         new Switch(
-            RelayDuplicates, "The relay publishes twice",
-            "With an outbox or CDC, the relay crashes after publishing but before recording its progress, so it "
-            + "publishes again.",
+            RelayDuplicates, "The relay crashes",
+            "With an outbox or CDC, the relay crashes between publishing and recording its progress. If it has "
+            + "published, it does so again.",
             false),
         new Switch(
             Dedup, "The consumer deduplicates", "It remembers event IDs and ignores duplicates.", false),
+        new Switch(
+            MarkFirst, "The relay records its progress first",
+            "With an outbox or CDC, the relay marks the event as done before it publishes it.", false),
     ];
 
     /// <inheritdoc/>

@@ -6,8 +6,8 @@ namespace Interview.Simulation.Scenarios.DualWrite;
 
 /// <summary>The <c>dual-write</c> state machine: service, relay, and broker steps in any order.</summary>
 /// <remarks>
-/// The service may crash at the configured point, and must if that's before its first call. If relay duplicates are
-/// enabled, the relay may crash once, after publishing. Everything else runs to completion.
+/// The service may crash at the configured point, and must if that's before its first call. If relay crashes are
+/// enabled, the relay may crash once, between publishing and saving its checkpoint. Everything else runs to completion.
 /// </remarks>
 internal sealed class DualWriteSystem : GuardedSystem<DualWriteState>
 {
@@ -22,6 +22,7 @@ internal sealed class DualWriteSystem : GuardedSystem<DualWriteState>
     private readonly string _crash;
     private readonly bool _deduplicates;
     private readonly bool _hasRelay;
+    private readonly bool _marksFirst;
 
     public DualWriteSystem(Settings settings)
         : base(
@@ -35,6 +36,7 @@ internal sealed class DualWriteSystem : GuardedSystem<DualWriteState>
         _crash = settings.Text(DualWriteScenario.CrashPoint);
         _deduplicates = settings.IsOn(DualWriteScenario.Dedup);
         _hasRelay = _order is DualWriteScenario.Outbox or DualWriteScenario.Cdc;
+        _marksFirst = settings.IsOn(DualWriteScenario.MarkFirst);
         var repeats = _hasRelay && settings.IsOn(DualWriteScenario.RelayDuplicates);
         Initial = new(
             Service: 0, IsDown: false, HasRow: false, RelayStep.Fetch, RelayCrashes: repeats ? 1 : 0, Published: 0,
@@ -150,46 +152,56 @@ internal sealed class DualWriteSystem : GuardedSystem<DualWriteState>
         writer => writer.Exchange(
             Service, Broker, "The service publishes the event.", "The event is in the broker's log.", label: "event"));
 
-    private static GuardedCommand<DualWriteState> PublishFromRelay(DualWriteState state) => Can(
+    private GuardedCommand<DualWriteState> PublishFromRelay(DualWriteState state) => Can(
         "the relay publishes the event",
-        state with { Relay = RelayStep.Mark, Published = state.Published + 1 },
+        state with { Relay = _marksFirst ? RelayStep.Idle : RelayStep.Mark, Published = state.Published + 1 },
         writer => writer.Exchange(
             Relay, Broker, "The relay publishes the event.", "The event is in the broker's log.", label: "event"));
 
-    private static IEnumerable<GuardedCommand<DualWriteState>> GetRelayCommands(DualWriteState state)
+    private GuardedCommand<DualWriteState> SaveCheckpoint(DualWriteState state) => Can(
+        "the relay saves a checkpoint",
+        state with { Relay = _marksFirst ? RelayStep.Publish : RelayStep.Idle },
+        writer => writer.Exchange(Relay, Database, "The relay saves a checkpoint.", "The checkpoint is stored."));
+
+    private GuardedCommand<DualWriteState> CrashRelay(DualWriteState state)
+    {
+        var name = $"the relay crashes before it {(_marksFirst ? "publishes the event" : "saves a checkpoint")}";
+        var down = state with { Relay = RelayStep.Down, RelayCrashes = state.RelayCrashes - 1 };
+        return state.RelayCrashes > 0
+            ? Can(name, down, Relay, TraceEventKind.Crash)
+            : Cannot(name, state, "The relay has reached its crash limit for this run.", Relay, TraceEventKind.Crash);
+    }
+
+    private GuardedCommand<DualWriteState> RestartRelay(DualWriteState state) => Can(
+        $"the relay restarts and finds {(_marksFirst ? "nothing left to publish" : "no checkpoint")}",
+        state with { Relay = _marksFirst ? RelayStep.Idle : RelayStep.Fetch },
+        Relay,
+        TraceEventKind.Restart);
+
+    private IEnumerable<GuardedCommand<DualWriteState>> GetRelayCommands(DualWriteState state)
     {
         const string FetchName = "the relay reads the unpublished changes";
+        var firstStep = _marksFirst ? RelayStep.Mark : RelayStep.Publish;
         if (!state.HasRow)
         {
             yield return Cannot(FetchName, state, "Nothing is committed, so there is nothing to publish.", Relay);
         }
         else if (state.Relay == RelayStep.Fetch)
         {
-            yield return Can(FetchName, state with { Relay = RelayStep.Publish }, writer => writer.Exchange(
+            yield return Can(FetchName, state with { Relay = firstStep }, writer => writer.Exchange(
                 Database, Relay, "The database returns the change.", "The relay reads it."));
         }
-        else if (state.Relay == RelayStep.Publish)
+        else if (state.Relay is RelayStep.Publish or RelayStep.Mark)
         {
-            yield return PublishFromRelay(state);
-        }
-        else if (state.Relay == RelayStep.Mark)
-        {
-            yield return Can("the relay saves a checkpoint", state with { Relay = RelayStep.Idle }, writer =>
-                writer.Exchange(Relay, Database, "The relay saves a checkpoint.", "The checkpoint is stored."));
-            const string Name = "the relay crashes before it saves a checkpoint";
-            var down = state with { Relay = RelayStep.Down, RelayCrashes = state.RelayCrashes - 1 };
-            yield return state.RelayCrashes > 0
-                ? Can(Name, down, Relay, TraceEventKind.Crash)
-                : Cannot(
-                    Name, state, "The relay has reached its crash limit for this run.", Relay, TraceEventKind.Crash);
+            yield return state.Relay == RelayStep.Publish ? PublishFromRelay(state) : SaveCheckpoint(state);
+            if (state.Relay != firstStep)
+            {
+                yield return CrashRelay(state);
+            }
         }
         else if (state.Relay == RelayStep.Down)
         {
-            yield return Can(
-                "the relay restarts and finds no checkpoint",
-                state with { Relay = RelayStep.Fetch },
-                Relay,
-                TraceEventKind.Restart);
+            yield return RestartRelay(state);
         }
     }
 

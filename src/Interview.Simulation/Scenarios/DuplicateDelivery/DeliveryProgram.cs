@@ -36,35 +36,60 @@ public sealed class DeliveryProgram(Settings settings) : RaceProgram
             ? n
             : null;
 
+    /// <summary>How many messages the two deliveries carry. After a crash, the second is always a redelivery.</summary>
+    public int MessageCount =>
+        settings.Text(DuplicateDeliveryScenario.Deliveries) == DuplicateDeliveryScenario.TwoMessages
+        && CrashStep is null
+            ? 2
+            : 1;
+
+    /// <summary>Whether the two deliveries have the same ID.</summary>
+    public bool SharesId => settings.Text(DuplicateDeliveryScenario.IdScope) switch
+    {
+        DuplicateDeliveryScenario.PerDelivery => false,
+        DuplicateDeliveryScenario.PerContent => true,
+        _ => MessageCount == 1,
+    };
+
     internal override IReadOnlyList<RaceInvariant> Invariants =>
-        [new("exactly-once", state => CountEffects(state) == 1, "the effect isn't applied exactly once")];
+        [new("exactly-once", state => CountEffects(state) == MessageCount, "the effect isn't applied exactly once")];
 
     private protected override string Declarations => $"""
-        marker processed
-        {(Consumer == DuplicateDeliveryScenario.External ? $"counter {Column}" : $"shared {Column} = 0 in {Table}")}
-        promise {Column} = 1
+        {(SharesId ? "marker processed" : "marker id_1 in processed\nmarker id_2 in processed")}
+        {(IsExternal ? $"counter {Column}" : $"shared {Column} = 0 in {Table}")}
+        promise {Column} = {MessageCount}
         """;
 
     private string Consumer => settings.Text(DuplicateDeliveryScenario.Consumer);
+
+    /// <summary>Whether the effect is a call to another service, which no rollback undoes.</summary>
+    private bool IsExternal => Consumer is DuplicateDeliveryScenario.External or DuplicateDeliveryScenario.ClaimFirst;
+
+    /// <summary>The provider ignores a second call only if it has the same key as the first.</summary>
+    private string Call => (settings.IsOn(DuplicateDeliveryScenario.Key), SharesId) switch
+    {
+        (true, true) => $"skip \"Calls the {Provider} with an idempotency key\"; count {Column} once",
+        (true, false) => $"count {Column} \"Calls the {Provider} with a new key: the {Effect}\"",
+        _ => $"count {Column} \"Calls the {Provider}: the {Effect}\"",
+    };
 
     internal long CountEffects(ProgramState state) => System.ValueOf(state, Column);
 
     private protected override IEnumerable<string> ListSteps(int client)
     {
         var skips = $"else \"Already processed: skips the {Message}\"";
-        var check = $"read processed -> found \"\"; require found = 0 \"Not processed yet\" {skips}";
-        var claim = $"begin read-committed; *insert processed \"Claims the {Message}\" {skips}";
+        var id = SharesId ? "processed" : $"id_{client + 1}";
+        var check = $"read {id} -> found \"\"; require found = 0 \"Not processed yet\" {skips}";
+        var claim = $"*insert {id} \"Claims the {Message}\" {skips}";
         var apply = $"update {Column} = {Column} + 1 \"The {Effect}\"";
-        var call = settings.IsOn(DuplicateDeliveryScenario.Key)
-            ? $"skip \"Calls the {Provider} with an idempotency key\"; count {Column} once"
-            : $"count {Column} \"Calls the {Provider}: the {Effect}\"";
-        const string Mark = "insert processed or continue \"Marks it as processed\"";
+        var mark = $"insert {id} or continue \"Marks it as processed\"";
         string[] steps = Consumer switch
         {
-            DuplicateDeliveryScenario.MarkFirst => [check, Mark, apply],
-            DuplicateDeliveryScenario.InsertFirst => [claim, apply, "commit"],
-            DuplicateDeliveryScenario.External => [claim, call, "commit"],
-            _ => [check, apply, Mark],
+            DuplicateDeliveryScenario.MarkFirst => [check, mark, apply],
+            DuplicateDeliveryScenario.InsertFirst => [$"begin read-committed; {claim}", apply, "commit"],
+            DuplicateDeliveryScenario.External => [$"begin read-committed; {claim}", Call, "commit"],
+            DuplicateDeliveryScenario.ClaimFirst => [claim, Call],
+            _ => [check, apply, mark],
         };
         if (client == 0 && CrashStep is { } crashStep)
         {

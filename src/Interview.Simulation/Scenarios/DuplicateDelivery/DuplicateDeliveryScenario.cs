@@ -11,7 +11,12 @@ internal sealed class DuplicateDeliveryScenario : IPlayableScenario, IHasDisplay
     internal const string Consumer = "consumer";
     internal const string CrashPoint = "crash";
     internal const string Key = "downstream-key";
+    internal const string IdScope = "id";
     internal const string Concurrent = "concurrent";
+    internal const string TwoMessages = "two-messages";
+    internal const string PerDelivery = "delivery";
+    internal const string PerContent = "content";
+    internal const string ClaimFirst = "claim-then-call";
     internal const string MarkFirst = "mark-then-effect";
     internal const string InsertFirst = "insert-first";
     internal const string External = "external-effect";
@@ -33,13 +38,14 @@ internal sealed class DuplicateDeliveryScenario : IPlayableScenario, IHasDisplay
     [
         new OneOf(
             Deliveries, "The two deliveries",
-            "If they're concurrent, their steps can interleave in any order.",
-            [Concurrent, "in-sequence"]),
+            "If they're concurrent, their steps can interleave in any order. Two messages have the same content, "
+            + "arrive in sequence, and should both take effect.",
+            [Concurrent, "in-sequence", TwoMessages]),
         new OneOf(
             Consumer, "Consumer",
             "The message ID is unique, so only one worker can insert it. With a payment provider, the ID is inserted "
-            + "first, too, but the refund is outside the transaction.",
-            ["check-effect-mark", MarkFirst, InsertFirst, External]),
+            + "first, too, but the refund is outside the transaction. A claim commits the ID before that call.",
+            ["check-effect-mark", MarkFirst, InsertFirst, External, ClaimFirst]),
         new OneOf(
             CrashPoint, "Crash during first delivery",
             "The step after which the worker crashes. The message is then redelivered, with no concurrent delivery.",
@@ -47,12 +53,17 @@ internal sealed class DuplicateDeliveryScenario : IPlayableScenario, IHasDisplay
         new Switch(
             Key, "Downstream key",
             "The downstream service recognizes the message ID and ignores the duplicate.", false),
+        new OneOf(
+            IdScope, "What the ID identifies",
+            "A message keeps its ID when it's redelivered. A delivery's ID is new each time, and a hash of the content "
+            + "is the same for equal messages.",
+            ["message", PerDelivery, PerContent]),
     ];
 
     /// <inheritdoc/>
     public ImmutableArray<Invariant> Invariants { get; } =
     [
-        new("exactly-once", "The effect of the message is applied exactly once."),
+        new("exactly-once", "The effect of each message is applied exactly once."),
     ];
 
     /// <inheritdoc/>
@@ -120,6 +131,12 @@ internal sealed class DuplicateDeliveryScenario : IPlayableScenario, IHasDisplay
         ("insert processed or continue", "marks the message as processed"),
         ("insert processed", "marks the message as processed if it's new"),
         ("after A", ""),
+        ("read id_1 -> found", "checks for the first ID"),
+        ("read id_2 -> found", "checks for the second ID"),
+        ("insert id_1 or continue", "marks the first ID as processed"),
+        ("insert id_2 or continue", "marks the second ID as processed"),
+        ("insert id_1", "marks the first ID as processed if it's new"),
+        ("insert id_2", "marks the second ID as processed if it's new"),
     ];
 
     /// <inheritdoc/>
@@ -136,13 +153,14 @@ internal sealed class DuplicateDeliveryScenario : IPlayableScenario, IHasDisplay
             (0, _) => "second",
             _ => "first",
         };
+        var outcome = (effects - program.MessageCount) switch { < 0 => "lost", 0 => "once", _ => "duplicate" };
         return new RaceRunBuilder(this, settings, seed, program)
             .Highest("most-effects", program.CountEffects)
             .Fact("effects-in-sequence", new WholeValue(effects), sequence)
-            .Fact("after-crash", new WordValue(effects switch { 0 => "lost", 1 => "once", _ => "duplicate" }), sequence)
+            .Fact("after-crash", new WordValue(outcome), sequence)
             .Fact("applied-by", new WordValue(appliedBy), sequence)
             .Count("schedules", _ => true)
-            .Count("twice", state => program.CountEffects(state) == 2)
+            .Count("twice", state => program.CountEffects(state) > program.MessageCount)
             .CheckInvariants()
             .Build();
     }

@@ -23,6 +23,9 @@ public sealed record HotKeyModel(
 
     private static readonly LastValueCache<(int Keys, double Exponent), ZipfLaw> Laws = new();
 
+    /// <summary>The share of requests that don't have the shard key, and go to every shard; from 0 to 1.</summary>
+    public double Scattered { get; init; }
+
     public static HotKeyModel Of(Settings settings)
     {
         var shards = settings.Whole(HotKeyScenario.Shards);
@@ -42,7 +45,10 @@ public sealed record HotKeyModel(
         var sizedForShards = sizedFor > 0 ? sizedFor : shards;
         var capacity = (double)settings.Number(HotKeyScenario.Headroom) / sizedForShards;
         var law = Laws.GetOrCreate((keys, exponent), () => new ZipfLaw(keys, exponent));
-        return new(law, remedy, hotKeys, shardsAfterRemedy, parts, absorbed, capacity);
+        return new(law, remedy, hotKeys, shardsAfterRemedy, parts, absorbed, capacity)
+        {
+            Scattered = (double)settings.Number(HotKeyScenario.Scatter),
+        };
     }
 
     /// <summary>The load on each shard.</summary>

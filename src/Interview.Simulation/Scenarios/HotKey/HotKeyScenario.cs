@@ -15,6 +15,7 @@ internal sealed class HotKeyScenario : IScenario
     internal const string Headroom = "headroom";
     internal const string HotKeys = "hot-keys";
     internal const string SizedFor = "sized-for";
+    internal const string Scatter = "scatter";
 
     /// <inheritdoc/>
     public string Id => "hot-key";
@@ -58,6 +59,9 @@ internal sealed class HotKeyScenario : IScenario
             "The shard count that sets a shard's capacity. With 0, it's the configured count, so fewer shards are "
             + "bigger ones.",
             "shards", 0, 1000, 0),
+        new DecimalNumber(
+            Scatter, "Requests without the key",
+            "The share of requests that don't include the shard key, and so go to every shard.", "", 0, 1, 0),
     ];
 
     /// <inheritdoc/>
@@ -91,7 +95,7 @@ internal sealed class HotKeyScenario : IScenario
     /// <inheritdoc/>
     public ImmutableArray<FactDefinition> Facts { get; } =
     [
-        new("top-share", "Hot key's share", "The share of all requests that ask for the most popular key.", ""),
+        new("top-share", "Hot key's share", "Of the requests with a key, the share for the most popular one.", ""),
         new("fair-share", "Fair share", "What each shard would get if the load were even.", ""),
         new(
             "hottest-share",
@@ -105,6 +109,7 @@ internal sealed class HotKeyScenario : IScenario
             "times"),
         new("capacity", "Shard capacity", "The share of all requests that one shard can serve.", ""),
         new("gathers", "Sub-keys to read", "How many sub-keys a read of the hot key must gather.", "sub-keys"),
+        new("shards-asked", "Shards per request", "How many shards a request reaches, on average.", "shards"),
     ];
 
     /// <inheritdoc/>
@@ -137,6 +142,8 @@ internal sealed class HotKeyScenario : IScenario
                 $"{settings.Text(Headroom)} / {sizedFor} = {Figure.Percent(model.Capacity, 4)}"))
             .Fact("gathers", new WholeValue(gathers), new FormulaStep(
                 "The number of sub-keys for the hot key.", $"{gathers}"))
+            .Fact("shards-asked", new DecimalValue(model.Loads.ShardsPerRequest, 2), new FormulaStep(
+                "The sum of all shards' shares of the requests.", Figure.Format(model.Loads.ShardsPerRequest, 2)))
             .Verdict("within-capacity", model.Holds, Explain(model))
             .Build(HotKeyTrace.Build(model, seed));
     }

@@ -48,6 +48,14 @@ internal static class HotKeyTrace
 
     private static void Ask(TraceBuilder trace, HotKeyModel model, Xoshiro256 random)
     {
+        if (model.Loads.IsScattered(random))
+        {
+            trace.Add(Clients, TraceEventKind.Invoke, "A client sends a request without the shard key.");
+            var sent = trace.Add(Front, TraceEventKind.Send, "The router sends it to every shard.");
+            trace.Receive(Hot, sent, $"Shard {model.Loads.Hottest + 1} serves it, and so does any other shard.");
+            return;
+        }
+
         var rank = model.Law.Draw(random);
         var isHot = rank <= model.HotKeys;
         var key = $"key-{rank}";

@@ -61,20 +61,25 @@ public sealed class ShardLoads
     /// <summary>The zero-based index of the busiest shard.</summary>
     public int Hottest { get; }
 
+    /// <summary>How many shards a request reaches, on average.</summary>
+    public double ShardsPerRequest =>
+        Enumerable.Range(0, _model.Shards).Sum(shard => GetOtherKeysLoad(shard) + GetHotKeyLoad(shard))
+        + (_model.Scattered * _model.Shards);
+
     /// <summary>The share of all requests, from 0 to 1, that the hottest shard gets.</summary>
     public Explained<double> HottestShare
     {
         get
         {
             var hot = GetHotKeyLoad(Hottest);
-            var rest = _otherKeyLoads[Hottest];
+            var rest = GetOtherKeysLoad(Hottest) + _model.Scattered;
 
             // A sum of many shares can be off in its last digit.
             var share = Math.Min(1, hot + rest);
             return new(share,
             [
                 new("The hottest shard's traffic from hot keys.", Figure.Percent(hot, 4)),
-                new("Its traffic from its other keys.", Figure.Percent(rest, 4)),
+                new("The rest of its traffic.", Figure.Percent(rest, 4)),
                 new(
                     "The sum of the two.",
                     $"{Figure.Percent(hot, 4)} + {Figure.Percent(rest, 4)} = {Figure.Percent(share, 2)}"),
@@ -103,6 +108,11 @@ public sealed class ShardLoads
     /// <summary>Estimates the hottest shard's share by sampling requests.</summary>
     internal Estimate Sample(int trials, Xoshiro256 random) => Draw.Share(trials, () =>
     {
+        if (IsScattered(random))
+        {
+            return true;
+        }
+
         var rank = _model.Law.Draw(random);
         if (rank > _model.HotKeys)
         {
@@ -119,10 +129,13 @@ public sealed class ShardLoads
     });
 
     /// <summary>Returns the share of all requests that a shard receives for keys other than the hot keys.</summary>
-    public double GetOtherKeysLoad(int shard) => _otherKeyLoads[shard];
+    public double GetOtherKeysLoad(int shard) => _otherKeyLoads[shard] * (1 - _model.Scattered);
 
     /// <summary>Returns the share of all requests that a shard receives for the hot keys.</summary>
-    public double GetHotKeyLoad(int shard) => _hotKeyLoads[shard];
+    public double GetHotKeyLoad(int shard) => _hotKeyLoads[shard] * (1 - _model.Scattered);
+
+    /// <summary>Draws whether a request lacks the shard key. If none does, it uses up no random number.</summary>
+    internal bool IsScattered(Xoshiro256 random) => _model.Scattered > 0 && random.Happens(_model.Scattered);
 
     private double GetTotalLoad(int shard) => _otherKeyLoads[shard] + _hotKeyLoads[shard];
 

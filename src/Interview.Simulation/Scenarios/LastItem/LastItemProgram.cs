@@ -6,7 +6,8 @@ namespace Interview.Simulation.Scenarios.LastItem;
 /// <summary>Buyers that each want one item of a small stock.</summary>
 /// <remarks>
 /// With a lost reply, buyer A doesn't learn that its first attempt succeeded, and sends the same order again. Taken
-/// then counts A's items, and Confirmed says whether its retry succeeded.
+/// then counts A's items, and Confirmed says whether its retry succeeded. If buyers ignore the row count, the stock no
+/// longer says how many items were sold, so a counter does.
 /// </remarks>
 public sealed class LastItemProgram(Settings settings) : RaceProgram
 {
@@ -29,27 +30,43 @@ public sealed class LastItemProgram(Settings settings) : RaceProgram
         _ => IsolationSetting.GetLevel(settings),
     };
 
+    /// <summary>Whether a buyer confirms the order even if its guarded update changed no row.</summary>
+    public bool IgnoresRowCount => Style == LastItemScenario.Guard && !settings.IsOn(LastItemScenario.RowCount);
+
     internal override IReadOnlyList<RaceInvariant> Invariants =>
     [
-        new("not-oversold", state => GetStock(state) >= 0, "more items are sold than were in stock"),
+        new("not-oversold", state => !IsOversold(state), "more items are sold than were in stock"),
         new("one-per-order", state => System.ValueOf(state, "Taken") <= 1, "one order takes two items"),
         new("told-right", state => !IsWronglyRejected(state), "buyer A has an item, but is told that it's sold out"),
     ];
 
     private protected override string Declarations => $"""
-        shared qty = {settings.Text(LastItemScenario.Stock)} in {Table}
+        shared qty = {Stock} in {Table}
         {(Style == LastItemScenario.LostReplyWithKey ? "marker processed" : "")}
+        {(IgnoresRowCount ? "counter sold" : "")}
         counter Taken hidden
         counter Confirmed hidden
-        promise qty >= 0 and Taken <= 1{(Style == LastItemScenario.LostReply ? " and Taken = Confirmed" : "")}
+        promise qty >= 0 and Taken <= 1{StylePromise}
         noun timing
         """;
 
+    private string StylePromise => Style switch
+    {
+        LastItemScenario.LostReply => " and Taken = Confirmed",
+        _ when IgnoresRowCount => $" and sold <= {Stock}",
+        _ => "",
+    };
+
     private string Style => settings.Text(LastItemScenario.Style);
+
+    private int Stock => settings.Whole(LastItemScenario.Stock);
 
     internal long GetStock(ProgramState state) => System.ValueOf(state, "qty");
 
-    internal long CountSold(ProgramState state) => settings.Whole(LastItemScenario.Stock) - GetStock(state);
+    internal long CountSold(ProgramState state) =>
+        IgnoresRowCount ? System.ValueOf(state, "sold") : Stock - GetStock(state);
+
+    internal bool IsOversold(ProgramState state) => CountSold(state) > Stock;
 
     internal override long MeasureDamage(ProgramState state) => CountSold(state) + System.ValueOf(state, "Taken");
 
@@ -59,7 +76,9 @@ public sealed class LastItemProgram(Settings settings) : RaceProgram
         var commit = Level is null ? "" : "\ncommit";
         var check = $"\"Sees {{seen}} left\"; require seen >= 1 else \"{RefusalLabel}\"";
         var decrement = $"update qty = qty - 1 \"{TakeLabel}\"{commit}";
-        var guarded = $"update qty = qty - 1 when qty >= 1 \"{TakeLabel}\" else \"0 rows: {Refusal}\"";
+        const string Guard = "update qty = qty - 1 when qty >= 1";
+        var guarded = $"{Guard} \"{TakeLabel}\" else \"0 rows: {Refusal}\"";
+        var ignored = $"{Guard} or continue \"{TakeLabel}\" else \"0 rows, but no error\"";
         var keyed = "begin read-committed; *insert processed \"\" else \"Known key: rolls back, and confirms\"; "
             + $"{guarded}; commit \"\"; count Taken";
         const string LosesReply = "skip \"The reply is lost, so it retries\"";
@@ -67,6 +86,7 @@ public sealed class LastItemProgram(Settings settings) : RaceProgram
         {
             LastItemScenario.CheckFirst => [$"{begin}read qty -> seen {check}", decrement],
             LastItemScenario.ForUpdate => [$"{begin}*read qty -> seen for update {check}", decrement],
+            _ when IgnoresRowCount => [$"{begin}*{ignored}{commit}; count sold \"Confirms the order\""],
             LastItemScenario.Guard => [$"{begin}*{guarded}{commit}"],
 
             // In the remaining styles, only the first client loses its reply and retries.

@@ -10,6 +10,7 @@ internal sealed class LastItemScenario : IPlayableScenario, IHasDisplayNames
     internal const string Stock = "stock";
     internal const string Buyers = "buyers";
     internal const string Style = "style";
+    internal const string RowCount = "row-count";
     internal const string CheckFirst = "check-then-decrement";
     internal const string Guard = "guarded-update";
     internal const string ForUpdate = "for-update";
@@ -37,6 +38,10 @@ internal sealed class LastItemScenario : IPlayableScenario, IHasDisplayNames
             "How a buyer takes an item. If buyer A's confirmation is lost, A retries the order.",
             [CheckFirst, Guard, ForUpdate, LostReply, LostReplyWithKey]),
         IsolationSetting.Parameter,
+        new Switch(
+            RowCount, "Check the row count",
+            "After a guarded update, a buyer confirms the order only if a row changed. A lost reply always checks.",
+            true),
     ];
 
     /// <inheritdoc/>
@@ -79,6 +84,9 @@ internal sealed class LastItemScenario : IPlayableScenario, IHasDisplayNames
         new("most-aborted", "Most buyers aborted", "The most buyers that can have to start over.", "buyers"),
         new("schedules", "Timings", "In how many orders the buyers can send their steps.", string.Empty),
         new("oversold", "Timings that oversell", "How many timings sell more items than were in stock.", string.Empty),
+        new(
+            "blocked", "Buyers behind a stalled one",
+            "The most buyers that have to wait if buyer A stalls between two of its steps.", "buyers"),
     ];
 
     /// <inheritdoc/>
@@ -100,6 +108,8 @@ internal sealed class LastItemScenario : IPlayableScenario, IHasDisplayNames
         ("require seen >= 1", "checks that a ticket is left"),
         ("update qty = qty - 1", "takes a ticket"),
         ("update qty = qty - 1 when qty >= 1", "takes a ticket if one is left"),
+        ("update qty = qty - 1 when qty >= 1 or continue", "takes a ticket if one is left"),
+        ("count sold", "confirms the order"),
         ("insert processed", "records the order's key if it's new"),
         ("count Taken", ""),
         ("count Confirmed", ""),
@@ -116,7 +126,8 @@ internal sealed class LastItemScenario : IPlayableScenario, IHasDisplayNames
             .Fact("order-takes", new WholeValue((int)program.CountSold(firstBuyerAlone.Last)), firstBuyerAlone)
             .Highest("most-aborted", state => Race.ListRejected(state).Count())
             .Count("schedules", _ => true)
-            .Count("oversold", state => program.GetStock(state) < 0)
+            .Count("oversold", program.IsOversold)
+            .Blocked("blocked")
             .CheckInvariants()
             .Build();
     }

@@ -92,6 +92,9 @@ internal sealed class LostUpdateScenario : IPlayableScenario, IHasDisplayNames
         new("right", "Orders that lose no update", "How many orders keep every acknowledged increment.", string.Empty),
         new("wrong", "Orders that lose an update", "How many orders lose an acknowledged increment.", string.Empty),
         new("refused", "Orders that reject a client", "How many orders end with a client rejected.", string.Empty),
+        new(
+            "blocked", "Clients behind a stalled one",
+            "The most clients that have to wait if client A stalls between two of its steps.", "clients"),
     ];
 
     /// <inheritdoc/>
@@ -128,6 +131,7 @@ internal sealed class LostUpdateScenario : IPlayableScenario, IHasDisplayNames
             .Count("right", state => program.CountLost(state) == 0)
             .Count("wrong", state => program.CountLost(state) > 0)
             .Count("refused", state => Race.ListRejected(state).Any())
+            .Blocked("blocked")
             .CheckInvariants();
         var run = builder.Build();
         if (settings.Text(View) == All && !run.Verdicts[0].Holds)

@@ -66,6 +66,7 @@ internal sealed class MultiLeaderScenario : IPlayableScenario
         new("lost-share", "Writes lost", "The share of acknowledged writes that a concurrent one overwrites.", ""),
         new("west", "Value in the west", "What the west has after the two writes in the run shown.", ""),
         new("east", "Value in the east", "What the east has after the two writes in the run shown.", ""),
+        new("wait", "Cross-region wait", "How long a write in the east waits for the west.", "milliseconds"),
     ];
 
     /// <inheritdoc/>
@@ -106,6 +107,7 @@ internal sealed class MultiLeaderScenario : IPlayableScenario
             .Fact("lost-share", new DecimalValue(lost.Value, 4), lost.Steps, sampled)
             .Fact("west", GetFinalValue(trace, "west"))
             .Fact("east", GetFinalValue(trace, "east"))
+            .Fact("wait", MeasureWait(trace))
             .Verdict("no-silent-loss", !LosesWrites(policy), Explain(policy, lost.Value))
             .Build(trace);
     }
@@ -124,6 +126,13 @@ internal sealed class MultiLeaderScenario : IPlayableScenario
     {
         var events = trace.Events.Where(traceEvent => trace.Lanes[traceEvent.Lane].Id == region);
         return new WordValue(events.SelectMany(traceEvent => traceEvent.Changes).Last().Value);
+    }
+
+    /// <summary>Measures the time from the eastern client's request to its acknowledgment.</summary>
+    private static WholeValue MeasureWait(Trace trace)
+    {
+        var events = trace.Events.Where(traceEvent => trace.Lanes[traceEvent.Lane].Id == "C2").ToList();
+        return new WholeValue((int)(events[^1].AtMicroseconds - events[0].AtMicroseconds)!.Value / 1000);
     }
 
     private static string Explain(string policy, double lost) => policy switch

@@ -20,7 +20,12 @@ internal sealed class SagaFacts(Settings settings, SagaRuns runs)
     private Fraction MeanAttempts =>
         _retries ? Fraction.Of(SuccessChance.Denominator, SuccessChance.Numerator) : Fraction.Of(1, 1);
 
-    private Fraction CleanChance => _retries ? Fraction.Of(1, 1) : SuccessChance.ToThe(runs.Compensations);
+    private Fraction CleanChance => (runs.IsPastPivot, _retries) switch
+    {
+        (true, _) => Fraction.Of(0, 1),
+        (_, true) => Fraction.Of(1, 1),
+        _ => SuccessChance.ToThe(runs.Compensations),
+    };
 
     public void AddFacts(RunBuilder run, ulong seed)
     {
@@ -31,7 +36,7 @@ internal sealed class SagaFacts(Settings settings, SagaRuns runs)
                 "committed",
                 new WholeValue(forward + compensations),
                 Step(
-                    "Each step before the failing one commits, and later so does its compensation.",
+                    "Each step before the failing one commits, and later so does each compensation that runs.",
                     $"{forward} + {compensations} = {forward + compensations}"))
             .Fact("forward", new WholeValue(forward), ForwardStep())
             .Fact("compensations", new WholeValue(compensations))
@@ -66,6 +71,11 @@ internal sealed class SagaFacts(Settings settings, SagaRuns runs)
 
     private FormulaStep CleanStep()
     {
+        if (runs.IsPastPivot)
+        {
+            return Step("A step without a compensation has already committed.", $"0");
+        }
+
         if (_retries)
         {
             return Step("With retries, every compensation eventually succeeds.", $"1");
@@ -80,7 +90,7 @@ internal sealed class SagaFacts(Settings settings, SagaRuns runs)
     {
         var random = new Xoshiro256(seed);
         var rate = _failureRate.ToDouble();
-        return Draw.Share(Trials, () => _retries || AllSucceed(random, rate));
+        return Draw.Share(Trials, () => !runs.IsPastPivot && (_retries || AllSucceed(random, rate)));
     }
 
     private bool AllSucceed(Xoshiro256 random, double rate)

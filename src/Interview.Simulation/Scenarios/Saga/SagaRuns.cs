@@ -28,6 +28,7 @@ internal sealed class SagaRuns
         Forward = bestCaseEnd.OfType<SagaService>().Count(service => service.Effect != SagaEffect.Nothing);
         Compensations = bestCaseEnd.OfType<SagaService>().Count(service => service.Effect == SagaEffect.Undone);
         IsMisled = SagaPromises.IsMisled(bestCaseEnd);
+        IsPastPivot = !SagaPromises.IsClean(bestCaseEnd);
 
         // In the worst run the first compensation fails once, whatever the chance of that is.
         var worst = bestCase;
@@ -62,8 +63,8 @@ internal sealed class SagaRuns
     /// <summary>Whether the reader acts on a change that's later undone, if no compensation fails.</summary>
     public bool IsMisled { get; }
 
-    /// <summary>A phrase that counts a failed saga's uncompensated steps, such as <c>2 steps stay</c>.</summary>
-    public string InForce => $"{ProseNumber.Count(Compensations, "step")} {(Compensations == 1 ? "stays" : "stay")}";
+    /// <summary>Whether the saga fails after a step that has no compensation.</summary>
+    public bool IsPastPivot { get; }
 
     /// <summary>Whether even the worst run ends fully committed or fully compensated.</summary>
     public bool IsClean { get; }
@@ -71,15 +72,24 @@ internal sealed class SagaRuns
     /// <summary>How the worst run ends.</summary>
     public string Outcome { get; }
 
+    /// <summary>A phrase that counts a failed saga's uncompensated steps, such as <c>2 steps stay</c>.</summary>
+    private string InForce => $"{ProseNumber.Count(Compensations, "step")} {(Compensations == 1 ? "stays" : "stay")}";
+
     public static SagaOptions ReadOptions(Settings settings) => new(settings.Whole(SagaScenario.Steps))
     {
         FailingStep = settings.Whole(SagaScenario.Failing),
+        Pivot = settings.Whole(SagaScenario.Pivot),
         FailureChance = (double)settings.Number(SagaScenario.FailureRate),
         Retries = settings.IsOn(SagaScenario.Retry),
         PendingStates = settings.IsOn(SagaScenario.Pending),
         HasReader = settings.IsOn(SagaScenario.Reader),
         ReadMicroseconds = ReaderReadsAtMicroseconds,
     };
+
+    /// <summary>Says why a failed saga can't end cleanly.</summary>
+    public string DescribeLeftovers() => IsPastPivot
+        ? InvariantText.Text($"Step {_options.Pivot} can't be undone, and step {_options.FailingStep} fails after it.")
+        : $"A failed compensation isn't retried: up to {InForce} in effect.";
 
     /// <summary>Returns the worst run's trace, omitting the middle steps of a long saga.</summary>
     public Trace Trace() => TraceExcerpt.Build(_trace, IsShown, FindViolation());
@@ -113,6 +123,11 @@ internal sealed class SagaRuns
 
     private (long AtMicroseconds, int Lane, string Text)? FindViolation()
     {
+        if (IsPastPivot)
+        {
+            return (EndMicroseconds, Orchestrator, DescribeLeftovers());
+        }
+
         if (!IsClean)
         {
             var text = string.Create(

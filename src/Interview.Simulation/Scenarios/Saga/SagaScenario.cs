@@ -14,6 +14,7 @@ public sealed class SagaScenario : IPlayableScenario, IHasDisplayNames
     internal const string Retry = "retry";
     public const string Pending = "pending";
     public const string Reader = "reader";
+    public const string Pivot = "pivot";
     internal const string AllDone = "all done";
     internal const string AllCompensated = "all compensated";
     public const string HalfCompensated = "half compensated";
@@ -46,6 +47,8 @@ public sealed class SagaScenario : IPlayableScenario, IHasDisplayNames
             "Another transaction reads what step 1 did, such as a reservation of stock, and acts on it unless it is "
             + "pending.",
             true),
+        new WholeNumber(
+            Pivot, "Irreversible step", "The step that has no compensation, or 0 for none.", "steps", 0, 8, 0, Steps),
     ];
 
     /// <inheritdoc/>
@@ -137,7 +140,7 @@ public sealed class SagaScenario : IPlayableScenario, IHasDisplayNames
         new SagaFacts(settings, runs).AddFacts(builder, seed);
         var outcomeReason = runs.IsClean
             ? $"Even in the worst run the outcome is: {runs.Outcome}."
-            : $"A failed compensation isn't retried: up to {runs.InForce} in effect.";
+            : runs.DescribeLeftovers();
         var readerReason = runs.IsMisled
             ? "The reader acts on what step 1 did while later steps are unfinished, and step 1 is undone."
             : "No reader acts on a state that is undone.";

@@ -21,6 +21,9 @@ internal sealed class CommitRun
     private readonly Trace _trace;
     private readonly ImmutableArray<int> _waiting;
 
+    /// <summary>The participants that end differently from the coordinator's decision.</summary>
+    private readonly ImmutableArray<int> _dissenters;
+
     public CommitRun(Settings settings, ulong seed)
     {
         Options = ReadOptions(settings);
@@ -46,9 +49,10 @@ internal sealed class CommitRun
 
         (_waiting, BlockedMicroseconds) = Wait(run);
         run.RunUntil(RecoveredAt + DownMicroseconds);
-        var participants = run.States.ToArray().OfType<Participant>().ToArray();
-        Agrees = CommitSafety.AllAgree(participants);
-        IsCommitted = Array.TrueForAll(participants, participant => participant.Phase == ParticipantPhase.Committed);
+        var end = run.States.ToArray();
+        IsCommitted = end.OfType<Coordinator>().Any(coordinator => coordinator.Outcome == CommitDecision.Commit);
+        var opposite = new Participant(IsCommitted ? ParticipantPhase.Aborted : ParticipantPhase.Committed);
+        _dissenters = [.. Enumerable.Range(0, end.Length).Where(process => end[process] == opposite)];
         _trace = run.Trace()!;
     }
 
@@ -65,8 +69,9 @@ internal sealed class CommitRun
     /// <summary>How long after the crash a participant is in doubt.</summary>
     public long BlockedMicroseconds { get; }
 
-    public bool Agrees { get; }
+    public bool Agrees => _dissenters.IsEmpty;
 
+    /// <summary>Whether the coordinator's decision is to commit.</summary>
     public bool IsCommitted { get; }
 
     private long RecoveredAt => _crashedAt + DownMicroseconds;
@@ -80,10 +85,20 @@ internal sealed class CommitRun
             PeersTalk = settings.IsOn(TwoPhaseCommitScenario.Peers),
             SaysInDoubt = true,
             NoVoter = settings.Whole(TwoPhaseCommitScenario.NoVoter),
+            Guess = settings.Text(TwoPhaseCommitScenario.OnTimeout) switch
+            {
+                "abort" => CommitDecision.Abort,
+                "commit" => CommitDecision.Commit,
+                _ => CommitDecision.None,
+            },
             StepMicroseconds = StepMicroseconds,
             PatienceMicroseconds = WaitMicroseconds,
             AskMicroseconds = WaitMicroseconds,
         };
+
+    public string DescribeDisagreement() => IsCommitted
+        ? $"The decision is to commit, but {FormatNames(_dissenters)} timed out and aborted."
+        : $"The decision is to abort, but {FormatNames(_dissenters)} timed out and committed.";
 
     /// <summary>
     /// Returns a trace of the state changes, plus the first in-doubt participant's first round of queries and their
@@ -133,17 +148,25 @@ internal sealed class CommitRun
 
     private (long AtMicroseconds, int Lane, string Text)? FindViolation()
     {
+        if (!Agrees)
+        {
+            return (RecoveredAt + DownMicroseconds, _dissenters[0], DescribeDisagreement());
+        }
+
         if (_waiting.IsEmpty)
         {
             return null;
         }
 
-        var names = string.Join(", ", _waiting.Select(process => _trace.Lanes[process].Id));
+        var names = FormatNames(_waiting);
         return (
             RecoveredAt - 1,
             _waiting[0],
             $"Until the coordinator is back, {names} can neither commit nor abort, and the locks stay held.");
     }
+
+    private string FormatNames(ImmutableArray<int> processes) =>
+        string.Join(", ", processes.Select(process => _trace.Lanes[process].Id));
 
     /// <summary>Runs until the coordinator is back.</summary>
     /// <returns>

@@ -90,6 +90,13 @@ internal sealed partial class CommitSystem
             CommitPart.Aborted => " and finds the decision to abort",
             _ => ", finds no decision, and aborts",
         };
+        if (_guess is not null && (HasMessageInFlight(state) || InDoubt(state).Any()))
+        {
+            return Cannot(
+                $"{who}{log}", state, "With these settings, the outage outlasts the participants' timeout.",
+                Coordinator, TraceEventKind.Restart);
+        }
+
         return Can($"{who}{log}", next, Coordinator, TraceEventKind.Restart);
     }
 

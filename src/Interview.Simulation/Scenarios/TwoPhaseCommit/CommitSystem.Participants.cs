@@ -100,9 +100,24 @@ internal sealed partial class CommitSystem
         }
         else if (state.Parts[i] == CommitPart.InDoubt)
         {
-            yield return Cannot(abortName, state, "It has voted yes: only the decision can free its locks.", LaneOf(i));
+            yield return _guess is { } guess
+                ? Guess(state, i, guess)
+                : Cannot(abortName, state, "It has voted yes: only the decision can free its locks.", LaneOf(i));
             yield return AskPeers(state, i);
         }
+    }
+
+    private GuardedCommand<CommitState> Guess(CommitState state, int i, CommitPart guess)
+    {
+        var name = $"{Name(i)} {(guess == CommitPart.Committed ? "commits" : "aborts")} on its own";
+        if (HasMessageInFlight(state))
+        {
+            return Cannot(name, state, "The messages in flight arrive before its timeout.", LaneOf(i));
+        }
+
+        return CanPeerHelp(state)
+            ? Cannot(name, state, "It asks the other participants first.", LaneOf(i))
+            : Can(name, state with { Parts = state.Parts.With(i, guess) }, LaneOf(i), TraceEventKind.Timer);
     }
 
     private GuardedCommand<CommitState> AskPeers(CommitState state, int i)

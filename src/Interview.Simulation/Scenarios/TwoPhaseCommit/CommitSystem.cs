@@ -19,6 +19,9 @@ internal sealed partial class CommitSystem : GuardedSystem<CommitState>
     private readonly bool _peersTalk;
     private readonly bool _isReplicated;
 
+    /// <summary>The state that a participant in doubt moves to after a timeout, or null if it waits.</summary>
+    private readonly CommitPart? _guess;
+
     /// <summary>The bit of the participant that votes no, or 0 if all vote yes.</summary>
     private readonly int _noVoterMask;
 
@@ -34,6 +37,12 @@ internal sealed partial class CommitSystem : GuardedSystem<CommitState>
         _crashPoint = settings.Text(TwoPhaseCommitScenario.Crash);
         _peersTalk = settings.IsOn(TwoPhaseCommitScenario.Peers);
         _isReplicated = settings.IsOn(TwoPhaseCommitScenario.Replicated);
+        _guess = settings.Text(TwoPhaseCommitScenario.OnTimeout) switch
+        {
+            "abort" => CommitPart.Aborted,
+            "commit" => CommitPart.Committed,
+            _ => null,
+        };
         var noVoter = settings.Whole(TwoPhaseCommitScenario.NoVoter);
         _noVoterMask = noVoter == 0 ? 0 : BitOf(noVoter - 1);
         Initial = new(
@@ -48,7 +57,7 @@ internal sealed partial class CommitSystem : GuardedSystem<CommitState>
         new(
             "atomic",
             state => !HasMixedOutcome(state),
-            _ => "One participant has committed and another has aborted."),
+            _ => "The transaction is committed in one place and aborted in another."),
         new(
             "nobody-waits",
             state => !IsStuck(state),
@@ -82,8 +91,11 @@ internal sealed partial class CommitSystem : GuardedSystem<CommitState>
 
     private static bool IsDecided(CommitPart part) => part is CommitPart.Committed or CommitPart.Aborted;
 
-    private static bool HasMixedOutcome(CommitState state) =>
-        state.Parts.IndexOf(CommitPart.Committed) >= 0 && state.Parts.IndexOf(CommitPart.Aborted) >= 0;
+    private static bool HasMixedOutcome(CommitState state)
+    {
+        var outcomes = state.Parts.Add(state.Decision);
+        return outcomes.IndexOf(CommitPart.Committed) >= 0 && outcomes.IndexOf(CommitPart.Aborted) >= 0;
+    }
 
     private static int BitOf(int participant) => 1 << participant;
 
@@ -106,7 +118,7 @@ internal sealed partial class CommitSystem : GuardedSystem<CommitState>
     private bool IsStuck(CommitState state)
     {
         var hasCoordinator = !state.IsDown || _isReplicated;
-        if (hasCoordinator || state.Parts.IndexOf(CommitPart.InDoubt) < 0)
+        if (hasCoordinator || _guess is not null || state.Parts.IndexOf(CommitPart.InDoubt) < 0)
         {
             return false;
         }

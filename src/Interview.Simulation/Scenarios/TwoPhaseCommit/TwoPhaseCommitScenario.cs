@@ -12,6 +12,7 @@ public sealed class TwoPhaseCommitScenario : IPlayableScenario
     public const string Peers = "peers";
     public const string Replicated = "replicated";
     public const string NoVoter = "no";
+    internal const string OnTimeout = "on-timeout";
     public const string NoCrash = "none";
 
     // The points at which the coordinator can crash.
@@ -49,12 +50,16 @@ public sealed class TwoPhaseCommitScenario : IPlayableScenario
             NoVoter, "Votes no",
             "The participant that votes no, counted from 1, or 0 for none. After a no, no one else is asked.",
             "", 0, 5, 0, Participants),
+        new OneOf(
+            OnTimeout, "After a yes and a timeout",
+            "What a participant in doubt does if it hears no decision. If it may ask its peers, it does that first.",
+            ["wait", "abort", "commit"]),
     ];
 
     /// <inheritdoc/>
     public ImmutableArray<Invariant> Invariants { get; } =
     [
-        new("atomic", "All participants commit or all abort."),
+        new("atomic", "All participants commit or all abort, as the coordinator decides."),
         new("nobody-waits", "No participant waits, with its locks held, for the crashed coordinator to come back."),
     ];
 
@@ -87,7 +92,7 @@ public sealed class TwoPhaseCommitScenario : IPlayableScenario
             "in-doubt", "In doubt",
             "How many participants have voted yes and do not know the decision until the coordinator is back.",
             "participants"),
-        new("outcome", "Outcome", "How the transaction ends.", string.Empty),
+        new("outcome", "Outcome", "What the coordinator decides.", string.Empty),
         new(
             "voted", "Votes at the crash", "How many participants have voted yes when the coordinator crashes.",
             "participants"),
@@ -140,7 +145,7 @@ public sealed class TwoPhaseCommitScenario : IPlayableScenario
             .Verdict(
                 "atomic",
                 run.Agrees,
-                $"{everyone} {outcome} in the end.")
+                run.Agrees ? $"{everyone} {outcome} in the end." : run.DescribeDisagreement())
             .Verdict("nobody-waits", run.Waiting == 0, ExplainWaiting(run, blockedMs))
             .Build(run.Trace());
     }

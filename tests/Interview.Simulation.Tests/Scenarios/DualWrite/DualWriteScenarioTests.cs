@@ -1,3 +1,6 @@
+using Interview.Simulation.Kernel.Runs;
+using Interview.Simulation.Kernel.Search;
+using Interview.Simulation.Scenarios;
 using Interview.Simulation.Scenarios.DualWrite;
 
 namespace Interview.Simulation.Tests.Scenarios.DualWrite;
@@ -18,6 +21,9 @@ public sealed class DualWriteScenarioTests
     [InlineData("order=broker-then-db&crash=after", "row and event", 1, 1)]
     [InlineData("order=outbox&crash=before", "neither", 0, 0)]
     [InlineData("order=db-then-broker&relay-duplicates=on&crash=none", "row and event", 1, 1)]
+    [InlineData("order=outbox&mark-first=on", "row and event", 1, 1)]
+    [InlineData("order=outbox&mark-first=on&relay-duplicates=on", "row, no event", 0, 0)]
+    [InlineData("order=cdc&mark-first=on&relay-duplicates=on", "row, no event", 0, 0)]
     public void What_exists_depends_on_the_order_and_the_crash(
         string query, string outcome, int deliveries, int effects)
     {
@@ -41,4 +47,19 @@ public sealed class DualWriteScenarioTests
         ],
         Ran.Scenario(Scenario, "order=cdc&relay-duplicates=on").Lines()
             .Where(line => line.StartsWith("relay ", StringComparison.Ordinal)));
+
+    [Theory]
+    [InlineData("off", Outcome.Holds, Outcome.Violated)]
+    [InlineData("on", Outcome.Violated, Outcome.Holds)]
+    public void A_relay_that_crashes_either_repeats_an_event_or_loses_it(string marksFirst, Outcome kept, Outcome once)
+    {
+        var query = $"order=outbox&relay-duplicates=on&mark-first={marksFirst}";
+        var model = Scenario.Model(Settings.Read(Scenario, query).Settings);
+
+        Assert.Equal(kept, Search("published-iff-row"));
+        Assert.Equal(once, Search("effect-once"));
+
+        Outcome Search(string property) =>
+            model.Search(property, new ExploreOptions(), TestContext.Current.CancellationToken).Outcome;
+    }
 }

@@ -41,4 +41,38 @@ public sealed class DuplicateDeliveryScenarioTests
     public void A_redelivery_after_a_crash_repeats_or_loses_what_was_not_atomic(
         string consumer, string crash, string effect) =>
         Assert.Equal(effect, Ran.Scenario(Scenario, $"consumer={consumer}&crash={crash}").Fact("after-crash"));
+
+    [Theory]
+    [InlineData("none", 1)]
+    [InlineData("after-step-1", 0)]
+    [InlineData("after-step-2", 1)]
+    public void A_committed_claim_never_repeats_the_call_but_can_lose_it(string crash, int calls)
+    {
+        var run = Ran.Scenario(Scenario, $"consumer=claim-then-call&crash={crash}");
+
+        Assert.Equal($"{calls}", run.Fact("most-effects"));
+        Assert.Equal(calls == 1, run.Verdict("exactly-once").Holds);
+    }
+
+    /// <summary>A consumer that deduplicates applies one effect for each distinct ID.</summary>
+    [Theory]
+    [InlineData("message", "concurrent", "m1 m1", 1)]
+    [InlineData("message", "two-messages", "m1 m2", 2)]
+    [InlineData("delivery", "concurrent", "d1 d2", 1)]
+    [InlineData("delivery", "two-messages", "d1 d2", 2)]
+    [InlineData("content", "concurrent", "$20 $20", 1)]
+    [InlineData("content", "two-messages", "$20 $20", 2)]
+    public void Only_a_messages_own_id_tells_a_redelivery_from_an_equal_message(
+        string id, string deliveries, string ids, int messages)
+    {
+        var distinctIds = ids.Split(' ').Distinct(StringComparer.Ordinal).Count();
+        foreach (var consumer in (string[])["insert-first", "claim-then-call", "external-effect&downstream-key=on"])
+        {
+            var run = Ran.Scenario(Scenario, $"consumer={consumer}&id={id}&deliveries={deliveries}");
+
+            Assert.Equal($"{distinctIds}", run.Fact("most-effects"));
+            Assert.Equal(distinctIds == messages, run.Verdict("exactly-once").Holds);
+            Ran.Check(run);
+        }
+    }
 }

@@ -118,4 +118,20 @@ public sealed class HotKeyScenarioTests
     [Fact]
     public void A_salted_key_is_read_from_all_its_parts() =>
         Assert.Equal(new WholeValue(20), Ran.Value("hot-key", "remedy=salt&k=20", "gathers"));
+
+    [Theory]
+    [InlineData(20, "0", 1)]
+    [InlineData(20, "0.05", 1.95)]
+    [InlineData(50, "0.5", 25.5)]
+    [InlineData(200, "1", 200)]
+    public void A_request_without_the_key_loads_every_shard(int shards, string scatter, double shardsAsked)
+    {
+        var run = Ran.Scenario("hot-key", $"keys=1000000&exponent=0&shards={shards}&scatter={scatter}");
+        var hottest = run.Find("hottest-share")!;
+
+        Assert.Equal(shardsAsked, ((DecimalValue)run.Find("shards-asked")!.Value).Number, tolerance: 1e-6);
+        Assert.Equal(shardsAsked / shards, ((DecimalValue)hottest.Value).Number, tolerance: 0.001);
+        Assert.Equal(shardsAsked / shards, hottest.Sampled!.Share, tolerance: 0.015);
+        Ran.Check(run);
+    }
 }

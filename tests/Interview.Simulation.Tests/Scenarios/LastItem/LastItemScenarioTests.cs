@@ -82,4 +82,24 @@ public sealed class LastItemScenarioTests
             Assert.All(run.Verdicts, verdict => Assert.True(verdict.Holds, verdict.Reason));
         }
     }
+
+    [Theory]
+    [InlineData(1, 2), InlineData(1, 3), InlineData(2, 3), InlineData(3, 2)]
+    public void Ignoring_the_row_count_sells_to_every_buyer_although_the_stock_stays_right(int stock, int buyers)
+    {
+        var run = Ran.Scenario(Scenario, $"stock={stock}&buyers={buyers}&style=guarded-update&row-count=off");
+
+        Assert.Equal($"{buyers}", run.Fact("most-sold"));
+        Assert.Equal($"{Math.Max(0, stock - buyers)}", run.Fact("lowest-stock"));
+        Assert.Equal(buyers <= stock, run.Verdict("not-oversold").Holds);
+        Ran.Check(run);
+    }
+
+    [Theory]
+    [InlineData("style=check-then-decrement", 0)]
+    [InlineData("style=guarded-update", 0)]
+    [InlineData("style=for-update", 2)]
+    [InlineData("style=guarded-update&isolation=read-committed", 2)]
+    public void A_stalled_buyer_blocks_the_others_only_if_it_holds_a_lock_between_steps(string query, int blocked) =>
+        Assert.Equal($"{blocked}", Ran.Scenario(Scenario, $"buyers=3&{query}").Fact("blocked"));
 }

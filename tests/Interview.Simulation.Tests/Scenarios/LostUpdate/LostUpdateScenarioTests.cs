@@ -81,4 +81,22 @@ public sealed class LostUpdateScenarioTests
     [InlineData("style=row-lock", "It holds in every order.")]
     public void The_verdict_gives_its_numbers(string query, string reason) =>
         Assert.Equal(reason, Ran.Scenario(Scenario, query).Verdicts.Single().Reason);
+
+    /// <summary>A row lock lasts until the commit, so only a transaction holds one between two statements.</summary>
+    [Theory]
+    [InlineData("style=read-then-write", false)]
+    [InlineData("style=atomic-increment", false)]
+    [InlineData("style=compare-and-set", false)]
+    [InlineData("style=row-lock", true)]
+    [InlineData("style=atomic-increment&isolation=read-committed", true)]
+    [InlineData("style=compare-and-set&isolation=read-committed", true)]
+    public void A_client_that_stalls_with_a_lock_blocks_all_the_others(string query, bool holdsLock)
+    {
+        foreach (var clients in (int[])[2, 3])
+        {
+            var run = Ran.Scenario(Scenario, $"clients={clients}&{query}");
+
+            Assert.Equal($"{(holdsLock ? clients - 1 : 0)}", run.Fact("blocked"));
+        }
+    }
 }

@@ -47,4 +47,12 @@ public sealed class MultiLeaderScenarioTests
 
         Assert.InRange(gap, 1, 9_999);
     }
+
+    [Theory]
+    [InlineData("policy=home-region&delay=35", "70")]
+    [InlineData("policy=home-region&delay=500", "1000")]
+    [InlineData("policy=merge", "0")]
+    [InlineData("policy=lww", "0")]
+    public void Only_a_write_to_another_home_region_waits_for_a_round_trip(string query, string milliseconds) =>
+        Assert.Equal(milliseconds, Ran.Fact("multi-leader", query, "wait"));
 }

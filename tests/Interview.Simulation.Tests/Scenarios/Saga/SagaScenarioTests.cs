@@ -88,6 +88,24 @@ public sealed class SagaScenarioTests
         Assert.Equal("R violation: 1", lines[^1]);
     }
 
+    /// <summary>Richardson 2018, section 4.3: no step after the pivot may fail for good.</summary>
+    [Theory]
+    [InlineData(1), InlineData(2), InlineData(3), InlineData(4)]
+    public void A_failed_saga_ends_cleanly_only_if_its_irreversible_step_has_not_committed(int pivot)
+    {
+        for (var k = 1; k <= 4; k++)
+        {
+            var query = $"n=4&k={k}&pivot={pivot}&reader=off";
+            var isClean = k <= pivot;
+
+            Assert.Equal(isClean ? "all compensated" : "half compensated", Fact(query, "outcome"));
+            Assert.Equal($"{(isClean ? k - 1 : k - 1 - pivot)}", Fact(query, "compensations"));
+            Assert.Equal(isClean ? Outcome.Holds : Outcome.Violated, Searched(query).Ends);
+            Ran.Says(isClean ? "1" : "0", "saga", query, "clean-chance");
+            Ran.Check(Ran.Scenario(Scenario, query));
+        }
+    }
+
     private static string Fact(string query, string name) => Ran.Fact("saga", query, name);
 
     private static (Outcome Ends, Outcome IsIsolated) Searched(string query)

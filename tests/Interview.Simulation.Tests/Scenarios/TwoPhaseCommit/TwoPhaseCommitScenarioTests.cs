@@ -138,5 +138,34 @@ public sealed class TwoPhaseCommitScenarioTests
             && other.Text.Contains(says, StringComparison.Ordinal));
     }
 
+    /// <summary>
+    /// A participant is in doubt at p1 to p4, and the decision is to commit from p3 on. A peer knows better at p1 and
+    /// p4. So a guess is wrong wherever it's made and differs from the decision.
+    /// </summary>
+    [Theory]
+    [InlineData("on-timeout=abort", "p3 p4")]
+    [InlineData("on-timeout=commit", "p1 p2")]
+    [InlineData("on-timeout=abort&peers=on", "p3")]
+    [InlineData("on-timeout=commit&peers=on", "p2")]
+    public void Deciding_alone_after_a_yes_never_blocks_but_can_contradict_the_log(string rule, string wrongAt)
+    {
+        foreach (var crash in (string[])["p0", "p1", "p2", "p3", "p4", "p5", "none"])
+        {
+            foreach (var others in (string[])["n=2", "n=3", "replicated=on"])
+            {
+                var query = $"{rule}&crash={crash}&{others}";
+                var run = Ran.Scenario(Scenario, query);
+                var found = Scenario.Model(Settings.Read(Scenario, query).Settings)
+                    .Search("atomic", new ExploreOptions(), TestContext.Current.CancellationToken);
+
+                var isRight = !wrongAt.Contains(crash, StringComparison.Ordinal);
+                Assert.Equal((query, isRight), (query, run.Verdict("atomic").Holds));
+                Assert.Equal((query, isRight), (query, found.Outcome == Outcome.Holds));
+                Assert.True(run.Verdict("nobody-waits").Holds, query);
+                Ran.Check(run);
+            }
+        }
+    }
+
     private static string Fact(string query, string name) => Ran.Fact("two-phase-commit", query, name);
 }

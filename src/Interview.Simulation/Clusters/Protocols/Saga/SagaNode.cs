@@ -12,8 +12,8 @@ namespace Interview.Simulation.Clusters.Protocols.Saga;
 /// H. Garcia-Molina, K. Salem, "Sagas", SIGMOD 1987, sections 1 to 4: the outcome is T1..Tn or T1..Tj Cj..C1. The
 /// orchestrator persists its progress and sends one command at a time, retrying as needed. Services are idempotent, and
 /// ignore a late command for a compensated step. Pending flags are the semantic lock of C. Richardson, "Microservices
-/// Patterns", 2018, section 4.3. Not modeled: parallel steps, choreography, savepoints, and failures after the last
-/// compensatable step.
+/// Patterns", 2018, section 4.3. Not modeled: parallel steps, choreography, savepoints, and steps that are retried
+/// after the pivot.
 /// </remarks>
 internal sealed class SagaNode(SagaOptions options)
     : INode<SagaProcess, SagaMessage>, INarratedNode<SagaProcess, SagaMessage>

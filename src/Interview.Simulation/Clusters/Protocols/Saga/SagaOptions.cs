@@ -11,6 +11,9 @@ internal sealed record SagaOptions(int Steps)
     /// <summary>The one-based step that fails permanently, or 0 for none.</summary>
     public int FailingStep { get; init; }
 
+    /// <summary>The one-based step that has no compensation, or 0 if all have one.</summary>
+    public int Pivot { get; init; }
+
     /// <summary>
     /// The probability that a compensation attempt fails in a timed run. In an untimed run, any positive value allows
     /// failure.
@@ -47,6 +50,7 @@ internal sealed record SagaOptions(int Steps)
     {
         Cluster.CheckRange(Steps, 1, 32, nameof(Steps));
         Cluster.CheckRange(FailingStep, 0, Steps, nameof(FailingStep));
+        Cluster.CheckRange(Pivot, 0, Steps, nameof(Pivot));
         Cluster.CheckRange(FailureChance, 0, 1, nameof(FailureChance));
         Cluster.CheckRange(StubbornStep, 0, Steps, nameof(StubbornStep));
         Cluster.CheckRange(MostFailures, 0, int.MaxValue, nameof(MostFailures));

@@ -43,6 +43,10 @@ internal sealed class SagaOrchestration(SagaOptions options)
         };
     }
 
-    private static SagaOrchestrator GoBackTo(int step) =>
-        step == 0 ? new(SagaStage.Compensated, NoStep) : new(SagaStage.Backward, step);
+    private SagaOrchestrator GoBackTo(int step) => step switch
+    {
+        0 => new(SagaStage.Compensated, NoStep),
+        _ when step == options.Pivot => new(SagaStage.GaveUp, NoStep),
+        _ => new(SagaStage.Backward, step),
+    };
 }

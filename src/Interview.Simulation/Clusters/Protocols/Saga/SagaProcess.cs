@@ -54,7 +54,7 @@ internal enum SagaStage
     /// <summary>Every completed step has been compensated.</summary>
     Compensated,
 
-    /// <summary>A compensation failed and is not tried again.</summary>
+    /// <summary>A compensation failed and is not tried again, or a step has none.</summary>
     GaveUp,
 }
 

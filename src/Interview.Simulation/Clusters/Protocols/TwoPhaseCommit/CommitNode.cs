@@ -12,7 +12,7 @@ namespace Interview.Simulation.Clusters.Protocols.TwoPhaseCommit;
 /// decision proposes abort (J. Gray and L. Lamport, "Consensus on Transaction Commit", ACM TODS 31(1), 2006, section
 /// 3.3). No record means abort, as in presumed abort (C. Mohan, B. Lindsay, R. Obermarck, ACM TODS 11(4), 1986). A
 /// coordinator messages one participant per step, so it can crash between any two. Not modeled: multiple transactions,
-/// acknowledgments and log truncation, read-only votes, and heuristic decisions.
+/// acknowledgments and log truncation, and read-only votes.
 /// </remarks>
 internal sealed class CommitNode(CommitOptions options)
     : INode<CommitProcess, CommitMessage>, INarratedNode<CommitProcess, CommitMessage>

@@ -39,6 +39,11 @@ internal sealed record CommitOptions(int Participants)
     /// <summary>The participant that votes no, counted from 1, or 0 if all vote yes.</summary>
     internal int NoVoter { get; init; }
 
+    /// <summary>
+    /// What a participant in doubt decides on its own after a timeout (a heuristic decision), or none if it waits.
+    /// </summary>
+    internal CommitDecision Guess { get; init; }
+
     internal int Majority => (Coordinators / 2) + 1;
 
     internal ulong AllVotes => (1UL << Participants) - 1;

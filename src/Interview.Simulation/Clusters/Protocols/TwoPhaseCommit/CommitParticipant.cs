@@ -36,21 +36,40 @@ internal sealed class CommitParticipant(CommitOptions options)
     {
         if (timer == CommitNode.TimeoutTimer)
         {
-            return state.Phase == ParticipantPhase.Working ? new(ParticipantPhase.Aborted) : state;
+            return state.Phase == ParticipantPhase.Working ? new(ParticipantPhase.Aborted) : Guess(state, effects);
         }
 
-        var processesToAsk = options.PeersTalk ? options.Processes : options.Coordinators;
-        for (var other = 0; other < processesToAsk; other++)
+        if (options.Guess == CommitDecision.None)
+        {
+            Ask(self, first: 0, options.PeersTalk ? options.Processes : options.Coordinators, effects);
+            SetQueryTimer(effects);
+            return state;
+        }
+
+        if (!options.PeersTalk)
+        {
+            return Guess(state, effects);
+        }
+
+        // It has given up on the coordinators, but its peers get one chance to answer.
+        Ask(self, first: options.Coordinators, options.Processes, effects);
+        effects.SetTimer(CommitNode.TimeoutTimer, options.PatienceMicroseconds, options.PatienceMicroseconds);
+        return state;
+    }
+
+    private static void Ask(int self, int first, int end, Effects<CommitMessage> effects)
+    {
+        for (var other = first; other < end; other++)
         {
             if (other != self)
             {
                 effects.Send(other, new(CommitMessageKind.Ask));
             }
         }
-
-        SetQueryTimer(effects);
-        return state;
     }
+
+    private Participant Guess(Participant state, Effects<CommitMessage> effects) =>
+        options.Guess == CommitDecision.None ? state : Learn(state, options.Guess, effects);
 
     private bool VotesNo(int self) => self - options.Coordinators + 1 == options.NoVoter;
 
