@@ -4,6 +4,7 @@ using Interview.Data.Bookmarks;
 using Interview.Data.Code;
 using Interview.Data.Drafts;
 using Interview.Data.Emails;
+using Interview.Data.Explain;
 using Interview.Data.Learning;
 using Interview.Data.Live;
 using Interview.Data.Mocks;
@@ -108,6 +109,7 @@ public static class DataServices
         .AddSingleton<MockShareLinks>()
         .AddSingleton<MockSummaries>()
         .AddSingleton<ShortInterviews>()
+        .AddSingleton<Takes>()
         .AddSingleton<OperatingData>()
         .AddSingleton<SiteStates>()
         .AddSingleton<Announcements>();

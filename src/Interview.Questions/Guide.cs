@@ -19,9 +19,6 @@ public sealed record Guide(
     /// <summary>If this topic is covered by another topic's file, that topic and the section in it.</summary>
     public (string Topic, GuidePassage Section)? CoveredBy { get; init; }
 
-    /// <summary>The parts of its ten-minute interview, if the file names them.</summary>
-    public ShortInterviewScript? Interview { get; init; }
-
     /// <summary>The text before the file's first heading.</summary>
     public ImmutableArray<DocumentPart> Opening =>
         [.. Passages.TakeWhile(passage => passage.IsOpening).SelectMany(passage => passage.Parts)];
@@ -50,6 +47,5 @@ public sealed record Guide(
         Topic = covered.Topic,
         Summary = covered.Section.Parts[0].Plain.Split('\n')[0],
         CoveredBy = (Topic, covered.Section),
-        Interview = null,
     });
 }

@@ -8,6 +8,7 @@ using Interview.Questions.Mocks;
 using Interview.Questions.Reading;
 using Interview.Questions.Rendering;
 using Interview.Questions.Scripts;
+using Interview.Questions.Situations;
 using Interview.Questions.Stories;
 using Interview.Simulation.Designs;
 using Interview.Simulation.Scenarios;
@@ -164,6 +165,10 @@ public sealed class QuestionBank : IQuestionSource
     /// <summary>The stories that their simulated runs contradict.</summary>
     internal IEnumerable<Fault> RefutedStories => _content.Stories.SelectMany(StoryChecks.Verify);
 
+    /// <summary>The situations that can't be run, or that a guess could pass.</summary>
+    internal IEnumerable<Fault> RefutedSituations => _content.Situations.All.AsParallel()
+        .SelectMany(read => SituationChecks.Verify(read));
+
     /// <summary>The figures in mock interviews that their simulated runs contradict.</summary>
     internal IEnumerable<Fault> RefutedMocks => _content.Mocks.All
         .SelectMany(mock => MockChecks.Verify(mock).Concat(DesignChecks.Verify(mock, Capacities)));
@@ -239,6 +244,9 @@ public sealed class QuestionBank : IQuestionSource
     /// <param name="name">The last part of its id, such as <c>blocking-queue</c>.</param>
     public CodeQuestion? FindExercise(string name) => Exercises.FirstOrDefault(exercise => exercise.Name == name);
 
+    /// <summary>What Explain asks about a topic, or null if it has no situations.</summary>
+    public TopicSituations? FindSituations(string topic) => _content.Situations.Find(topic)?.Situations;
+
     /// <summary>The quiz with a given slug, or null.</summary>
     /// <param name="slug">A slug such as <c>distributed-systems-30</c>.</param>
     public Quiz? FindQuiz(string slug) => _content.Quizzes.Find(slug)?.Quiz;
@@ -274,6 +282,7 @@ public sealed class QuestionBank : IQuestionSource
     [
         .. _content.Questions.ListParseSteps(),
         .. _content.Guides.ListParseSteps(),
+        .. _content.Situations.ListParseSteps(),
         .. _content.Mocks.ListParseSteps(),
         .. _content.Lookups.ListParseSteps(),
     ];

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Data.Deletions;
+using Interview.Data.Explain;
 using Interview.Data.Mocks;
 using Interview.Data.Model;
 using Interview.Data.Partners;
@@ -72,6 +73,10 @@ internal static class LearnerTables
             "short interviews",
             ShortInterviews.Query,
             row => new { row.Topic, row.Number, row.Answers, row.Curveball, row.FinishedOn, row.ChangedAt }),
+        new LearnerTable<TakeRow>(
+            "takes",
+            Takes.Query,
+            row => new { row.Topic, row.Situation, row.Day, row.Counts, row.Held, row.Said, row.Script, row.Events }),
         new LearnerTable<OwnQuestionRow>(
             "own questions",
             OwnQuestions.QueryByOwner,

@@ -10,6 +10,8 @@ public sealed record LearnerState(
 {
     public bool HasAnswers => AnswerRevision is not null;
 
+    public bool HasTakes { get; init; }
+
     public bool HasOwnQuestions { get; init; }
 
     /// <summary>Whether any session wasn't submitted. Its time may be up.</summary>

@@ -29,6 +29,7 @@ public sealed class LearnerStates(IQueryRunner queries, TimeProvider time)
                 LastAnswerAt = db.Attempts.Where(attempt => attempt.UserId == user)
                     .Max(attempt => (DateTimeOffset?)attempt.At),
                 HasSavedItems = db.KeptItems.Any(item => item.UserId == user),
+                HasTakes = db.Takes.Any(take => take.UserId == user),
                 HasOwnQuestions = db.OwnQuestions.Any(own => own.OwnerKind == OwnerKind.Learner && own.OwnerId == user),
                 HasUnfinishedSession = db.Sessions.Any(session => session.UserId == user && session.FinishedAt == null),
                 HasMatches = db.MatchSeats.Any(seat => seat.UserId == user),
@@ -55,6 +56,7 @@ public sealed class LearnerStates(IQueryRunner queries, TimeProvider time)
         {
             AnswerRevision = row.LastAnswerAt is null ? null : row.AnswerRevision,
             HasSavedItems = row.HasSavedItems,
+            HasTakes = row.HasTakes,
             HasOwnQuestions = row.HasOwnQuestions,
             HasUnfinishedSession = row.HasUnfinishedSession,
             HasMatches = row.HasMatches,
@@ -77,6 +79,8 @@ public sealed class LearnerStates(IQueryRunner queries, TimeProvider time)
         public required DateTimeOffset? LastAnswerAt { get; init; }
 
         public required bool HasSavedItems { get; init; }
+
+        public required bool HasTakes { get; init; }
 
         public required bool HasOwnQuestions { get; init; }
 

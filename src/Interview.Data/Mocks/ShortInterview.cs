@@ -1,16 +1,17 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
+using Interview.Mocks.Reports;
 using Interview.Mocks.Rounds;
 
 namespace Interview.Data.Mocks;
 
-/// <summary>A learner's ten-minute interview on a topic.</summary>
+/// <summary>A learner's short mock on a topic. No page starts or continues one.</summary>
 /// <remarks>It's parsed from stored JSON, as are its answers, so don't rename their members.</remarks>
 /// <param name="Topic">The topic's slug.</param>
 /// <param name="Number">How many interviews on the topic came before it.</param>
 public sealed record ShortInterview(string Topic, int Number)
 {
-    /// <summary>The answers so far, in order.</summary>
+    /// <summary>The answers, in order.</summary>
     public ImmutableArray<ShortInterviewAnswer> Answers { get; init; } = [];
 
     /// <summary>The drill, once its result has been shown.</summary>
@@ -19,16 +20,16 @@ public sealed record ShortInterview(string Topic, int Number)
     /// <summary>The study day on which it ended.</summary>
     public DateOnly? FinishedOn { get; init; }
 
-    /// <summary>The ID of its row, or null until it's saved.</summary>
-    internal Guid? Id { get; init; }
+    /// <summary>When it was last answered.</summary>
+    [JsonIgnore]
+    public DateTimeOffset ChangedAt { get; init; }
 
-    internal int Version { get; init; }
-
-    /// <summary>Returns the answer to a step, if any.</summary>
-    public ShortInterviewAnswer? Find(ShortInterviewStep step) => Answers.FirstOrDefault(answer => answer.Step == step);
+    /// <summary>What was asked and answered, or null if the upgrade couldn't read that.</summary>
+    [JsonIgnore]
+    public FrozenReport? Report { get; init; }
 }
 
-/// <summary>An answer in a ten-minute interview.</summary>
+/// <summary>An answer in a short mock.</summary>
 /// <param name="Step">The step that it answers.</param>
 /// <param name="Subject">Identifies the question that was asked.</param>
 /// <param name="Text">What the learner said or chose.</param>
@@ -42,13 +43,9 @@ public sealed record ShortInterviewAnswer(ShortInterviewStep Step, string Subjec
     /// <summary>How long it took, or null if that's unknown or the learner took a break.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public TimeSpan? Took { get; init; }
-
-    /// <summary>Whether the app graded it, as opposed to the learner.</summary>
-    [JsonIgnore]
-    public bool IsTested => Step is ShortInterviewStep.Check or ShortInterviewStep.Prediction or ShortInterviewStep.Fix;
 }
 
-/// <summary>The steps of a ten-minute interview, in order.</summary>
+/// <summary>The steps of a short mock, in order.</summary>
 public enum ShortInterviewStep
 {
     /// <summary>The opening question.</summary>
@@ -71,7 +68,4 @@ public enum ShortInterviewStep
 
     /// <summary>The drill's fix.</summary>
     Fix,
-
-    /// <summary>The results.</summary>
-    Summary,
 }

@@ -30,6 +30,8 @@ public abstract class InterviewDb(DbContextOptions options) : DbContext(options)
 
     internal DbSet<ShortInterviewRow> ShortInterviews => Set<ShortInterviewRow>();
 
+    internal DbSet<TakeRow> Takes => Set<TakeRow>();
+
     internal DbSet<OwnQuestionRow> OwnQuestions => Set<OwnQuestionRow>();
 
     internal DbSet<OwnPictureRow> OwnPictures => Set<OwnPictureRow>();
@@ -221,6 +223,7 @@ public abstract class InterviewDb(DbContextOptions options) : DbContext(options)
         ConfigureKeys(modelBuilder.Entity<OwnPictureRow>());
         ConfigureKeys(modelBuilder.Entity<ProblemReportRow>());
         ConfigureKeys(modelBuilder.Entity<ShortInterviewRow>());
+        ConfigureKeys(modelBuilder.Entity<TakeRow>());
         ConfigureKeys(modelBuilder.Entity<DeletionRow>());
         StudyPlanTable.Configure(modelBuilder);
         TeamTables.Configure(modelBuilder);
@@ -346,6 +349,12 @@ public abstract class InterviewDb(DbContextOptions options) : DbContext(options)
     {
         interviews.HasOne<UserRow>().WithMany().HasForeignKey(row => row.UserId).OnDelete(DeleteBehavior.Cascade);
         interviews.HasIndex(row => new { row.UserId, row.Topic, row.Number });
+    }
+
+    private static void ConfigureKeys(EntityTypeBuilder<TakeRow> takes)
+    {
+        takes.HasOne<UserRow>().WithMany().HasForeignKey(row => row.UserId).OnDelete(DeleteBehavior.Cascade);
+        takes.HasIndex(row => new { row.UserId, row.Topic });
     }
 
     private static void ConfigureKeys(EntityTypeBuilder<DeletionRow> deletions)

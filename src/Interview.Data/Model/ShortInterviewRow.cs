@@ -1,6 +1,6 @@
 namespace Interview.Data.Model;
 
-/// <summary>A ten-minute interview, finished or not.</summary>
+/// <summary>A short mock, finished or not.</summary>
 internal sealed record ShortInterviewRow
 {
     public required Guid Id { get; init; }
@@ -21,7 +21,10 @@ internal sealed record ShortInterviewRow
 
     public required DateOnly? FinishedOn { get; init; }
 
-    /// <summary>Incremented on each write, to detect a stale one.</summary>
+    /// <summary>What was asked and answered, as the JSON of a frozen report.</summary>
+    public string? Report { get; init; }
+
+    /// <summary>Unused. It counted the writes.</summary>
     public required int Version { get; init; }
 
     public required DateTimeOffset ChangedAt { get; init; }

@@ -29,7 +29,7 @@ internal sealed class Step02ShortInterviewDrafts : IUpgradeStep
         {
             if (Parse(draft.Text) is { } interview)
             {
-                db.ShortInterviews.Add(ShortInterviews.CreateRow(user, interview, draft.ChangedAt));
+                db.ShortInterviews.Add(CreateRow(user, interview, draft.ChangedAt));
                 moved.Add(draft.Name);
             }
         }
@@ -38,6 +38,19 @@ internal sealed class Step02ShortInterviewDrafts : IUpgradeStep
         await drafts.Where(row => moved.Contains(row.Name)).ExecuteDeleteAsync(cancel);
         await ShortInterviews.Renumber(db, user);
     }
+
+    private static ShortInterviewRow CreateRow(Guid user, ShortInterview interview, DateTimeOffset changedAt) => new()
+    {
+        Id = Guid.CreateVersion7(changedAt),
+        UserId = user,
+        Topic = interview.Topic,
+        Number = interview.Number,
+        Answers = JsonSerializer.Serialize(interview.Answers, ShortInterviews.JsonOptions),
+        Curveball = interview.Curveball is { } drill ? JsonSerializer.Serialize(drill) : null,
+        FinishedOn = interview.FinishedOn,
+        Version = 1,
+        ChangedAt = changedAt,
+    };
 
     /// <summary>Returns null for an ordinary draft. Before format 5, a form could have any name.</summary>
     private static ShortInterview? Parse(string text)

@@ -25,6 +25,7 @@ internal sealed partial class UpgradeRunner(IServiceProvider services, ILogger<U
         (10, typeof(Step10MockSnapshots)),
         (11, typeof(Step11FrozenReports)),
         (12, typeof(Step12CandidateRooms)),
+        (13, typeof(Step13ShortMockReports)),
     ];
 
     public async Task RunPending(InterviewDb db, CancellationToken cancel)

@@ -22,7 +22,8 @@ public sealed class VisitorHistories(
             .Select(user => new
             {
                 user.Id,
-                Answers = db.Attempts.Count(row => row.UserId == user.Id && row.Try == 1),
+                Answers = db.Attempts.Count(row => row.UserId == user.Id && row.Try == 1)
+                    + db.Takes.Count(row => row.UserId == user.Id),
                 Mocks = db.MockSessions.Count(row => row.CandidateId == user.Id && row.InviteKey == null)
                     + db.ShortInterviews.Count(row => row.UserId == user.Id),
             })
@@ -71,6 +72,7 @@ public sealed class VisitorHistories(
         .Where(user => db.Attempts.Any(row => row.UserId == user.Id)
             || db.MockSessions.Any(row => row.CandidateId == user.Id && row.InviteKey == null)
             || db.ShortInterviews.Any(row => row.UserId == user.Id)
+            || db.Takes.Any(row => row.UserId == user.Id)
             || db.StudyPlans.Any(row => row.UserId == user.Id)
             || db.KeptItems.Any(row => row.UserId == user.Id)
             || db.OwnQuestions.Any(row => row.OwnerId == user.Id));
@@ -80,6 +82,7 @@ public sealed class VisitorHistories(
             .Concat(db.Attempts.Where(row => row.UserId == user).Select(row => row.At))
             .Concat(db.MockSessions.Where(row => row.CandidateId == user).Select(row => row.CreatedAt))
             .Concat(db.ShortInterviews.Where(row => row.UserId == user).Select(row => row.ChangedAt))
+            .Concat(db.Takes.Where(row => row.UserId == user).Select(row => row.At))
             .Concat(db.StudyPlans.Where(row => row.UserId == user).Select(row => row.StartedAt))
             .Concat(db.KeptItems.Where(row => row.UserId == user).Select(row => row.ChangedAt))
             .Concat(db.OwnQuestions.Where(row => row.OwnerId == user).Select(row => row.ChangedAt))

@@ -7,7 +7,10 @@ using Interview.Mocks.Whiteboards;
 namespace Interview.Mocks.Prompts;
 
 /// <summary>Asks a model to respond to a spoken answer, within 1,500 words. It includes no name or account.</summary>
-public sealed class FollowUpPrompt(StepState state)
+/// <param name="step">The ID of the step that the reply belongs to.</param>
+/// <param name="board">The whiteboard as a flowchart, if there is one.</param>
+public sealed class FollowUpPrompt(
+    string step, string task, SpokenQuestion question, TextAnswered answer, string board = "")
 {
     private const int MaxReplyTokens = 4000;
     private const int MaxAnswerWords = 700;
@@ -34,20 +37,25 @@ public sealed class FollowUpPrompt(StepState state)
     private static readonly JsonSerializerOptions Json =
         new(JsonSerializerDefaults.Web) { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
-    private readonly SpokenStep _step = new(state);
-    private readonly string _board = string.Join('\n', MermaidWriter.Write(Whiteboard.Parse(state.Board.Text)));
+    /// <summary>Creates the prompt for a solo mock's step, which has to have an answer.</summary>
+    public static FollowUpPrompt ForStep(StepState state)
+    {
+        var spoken = new SpokenStep(state);
+        var flowchart = string.Join('\n', MermaidWriter.Write(Whiteboard.Parse(state.Board.Text)));
+        return new(state.Step.Id, state.Round.Mock.Opening.Plain, spoken.Question, spoken.Answer!, flowchart);
+    }
 
     public ChatRequest Build()
     {
         var message = new
         {
-            Task = state.Round.Mock.Opening.Plain,
-            Question = _step.Question.Ask,
-            _step.Question.Checks,
-            RedFlag = _step.Question.Flag?.Text,
-            Board = Shorten(_board, MaxBoardWords),
-            Pointed = Shorten(string.Join(", ", _step.Answer!.Pointed), MaxReactionWords),
-            Answer = Shorten(_step.Answer.Text, MaxAnswerWords),
+            Task = task,
+            Question = question.Ask,
+            question.Checks,
+            RedFlag = question.Flag?.Text,
+            Board = Shorten(board, MaxBoardWords),
+            Pointed = Shorten(string.Join(", ", answer.Pointed), MaxReactionWords),
+            Answer = Shorten(answer.Text, MaxAnswerWords),
         };
         return new ChatRequest(Instructions, JsonSerializer.Serialize(message, Json), MaxReplyTokens);
     }
@@ -64,9 +72,9 @@ public sealed class FollowUpPrompt(StepState state)
             return null;
         }
 
-        var isPartial = !Fits(_board, MaxBoardWords) || !Fits(_step.Answer!.Text, MaxAnswerWords);
+        var isPartial = !Fits(board, MaxBoardWords) || !Fits(answer.Text, MaxAnswerWords);
         var followUp = new FollowUp(reply.FollowUp!.Trim(), reply.Answer!.Trim());
-        return new ModelReplied(model, reply.Reaction!.Trim(), followUp, isPartial) { Step = state.Step.Id };
+        return new ModelReplied(model, reply.Reaction!.Trim(), followUp, isPartial) { Step = step };
     }
 
     private static bool IsUsable(string? text, int maxWords) =>

@@ -12,7 +12,7 @@ public static class EventJson
         Converters = { new JsonStringEnumConverter() },
     };
 
-    internal static string Write<T>(T payload) => JsonSerializer.Serialize(payload, Options);
+    public static string Write<T>(T payload) => JsonSerializer.Serialize(payload, Options);
 
     public static T Read<T>(string json) => JsonSerializer.Deserialize<T>(json, Options)!;
 }

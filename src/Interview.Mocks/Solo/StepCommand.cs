@@ -46,6 +46,9 @@ public enum StepRefusal
     /// <summary>The round has moved on since the screen was shown.</summary>
     Stale,
     NoChoice,
+
+    /// <summary>A repair is the decision that already broke.</summary>
+    Unchanged,
     EmptyBoard,
     UnreadableEstimate,
     TooLong,

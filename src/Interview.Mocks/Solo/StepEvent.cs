@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using Interview.Mocks.Designs;
+using Interview.Questions.Situations;
 
 namespace Interview.Mocks.Solo;
 
@@ -14,6 +15,8 @@ namespace Interview.Mocks.Solo;
 [JsonDerivedType(typeof(AnswerChecked), "check")]
 [JsonDerivedType(typeof(ModelReplied), "reply")]
 [JsonDerivedType(typeof(OptionChosen), "option")]
+[JsonDerivedType(typeof(DecisionCommitted), "decision")]
+[JsonDerivedType(typeof(SolutionShown), "solution")]
 [JsonDerivedType(typeof(AnswerRevealed), "reveal")]
 [JsonDerivedType(typeof(StepFinished), "next")]
 [JsonDerivedType(typeof(RedoStarted), "redo")]
@@ -62,6 +65,12 @@ public sealed record ModelReplied(string Model, string Reaction, FollowUp Follow
 }
 
 public sealed record OptionChosen(string Text, bool IsRight) : StepEvent;
+
+/// <summary>The learner committed to a decision in Explain.</summary>
+internal sealed record DecisionCommitted(Decision Decision) : StepEvent;
+
+/// <summary>The learner asked for a decision that holds.</summary>
+internal sealed record SolutionShown(Decision Decision) : StepEvent;
 
 internal sealed record AnswerRevealed : StepEvent;
 

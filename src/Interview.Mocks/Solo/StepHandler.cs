@@ -164,7 +164,7 @@ public sealed class StepHandler(SoloRound solo, StepCommand command)
             return [.. events, .. RecordRedo(after)];
         }
 
-        // Later rounds and ten-minute interviews look for this event, and then ask something else.
+        // Later rounds look for this event, and then ask something else.
         if (FindPlace(step) is { } place && command.Action != StepAction.End
             && !session.Has(MockEventKind.Answered, place))
         {

@@ -17,15 +17,24 @@ public sealed class CompletionChecker(DateOnly day, StudyProgress progress, IRea
             return MarkStages(item);
         }
 
+        if (item.Activity == Activity.Explain)
+        {
+            return item with { Progress = 1 - ((double)ListToExplain(item).Count() / item.Subjects.Length) };
+        }
+
         return item with { Progress = IsDone(item) ? 1 : 0 };
     }
+
+    /// <summary>Lists the topics of an item of Explain that have no finished take on its day.</summary>
+    public IEnumerable<string> ListToExplain(DayItem item) =>
+        item.Subjects.Where(topic => !DidToday(StudyActionKind.Interviewed, topic));
 
     /// <summary>Returns the kind of action that completes an activity.</summary>
     public static StudyActionKind GetActionKind(Activity activity) => activity switch
     {
         Activity.Run => StudyActionKind.Ran,
         Activity.Lookup => StudyActionKind.ReadLookup,
-        Activity.Interview => StudyActionKind.Interviewed,
+        Activity.Explain => StudyActionKind.Interviewed,
         Activity.Code => StudyActionKind.Coded,
         Activity.ReadDesign => StudyActionKind.ReadDesign,
         Activity.GuidedDesign => StudyActionKind.Guided,

@@ -68,7 +68,7 @@ public enum Activity
     StillOpen,
     NewTopics,
     Lookup,
-    Interview,
+    Explain,
     Drill,
     Run,
     Code,

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Interview.Practice.Estimates;
 
 namespace Interview.Practice.Coaching;
 
@@ -8,16 +7,12 @@ internal sealed class DayPlanner
 {
     public const int SmallItemMinutes = 5;
     public const int LastDayMinutes = 45;
-    public const int InterviewMinutes = 10;
 
     /// <summary>A day has more new topics only if the schedule needs them.</summary>
     private const int MaxNewTopics = 12;
 
     /// <summary>Missed topics take the place of new ones, but a round still has to be covered in time.</summary>
     private const int MinNewTopics = 6;
-
-    /// <summary>A topic is recent for this many days after an answer.</summary>
-    private const int RecentDays = 2;
 
     /// <summary>The final days give more time to follow-ups, and start no topics outside the round.</summary>
     private const int FinalDays = 2;
@@ -111,11 +106,11 @@ internal sealed class DayPlanner
         AddDayPageAndDesigns();
         var hasLargeItem = _items.Exists(item => item.Activity != Activity.ReadDesign);
 
-        // The interview and the new topics are added last, so their time is set aside now.
-        var hasInterview = FreeMinutes >= InterviewMinutes && _budget.FitsEssentials(FreeMinutes - InterviewMinutes);
-        var interviewMinutes = hasInterview ? InterviewMinutes : 0;
-        var topicCount = _budget.CountForToday(FreeMinutes - interviewMinutes);
-        var reserved = interviewMinutes + _budget.SumMinutes(topicCount);
+        // The takes and the new topics are added last, so their time is set aside now.
+        var explain = new ExplainDays(_day, _progress);
+        var explainMinutes = GetExplainMinutes(explain);
+        var topicCount = _budget.CountForToday(FreeMinutes - explainMinutes);
+        var reserved = explainMinutes + _budget.SumMinutes(topicCount);
         AddLookup(reserved);
         if (!hasLargeItem)
         {
@@ -123,11 +118,17 @@ internal sealed class DayPlanner
         }
 
         AddFollowUps(reserved);
-        AddLessons(Activity.NewTopics, ListNewTopics(topicCount), FreeMinutes - interviewMinutes);
-        if (hasInterview && FreeMinutes >= InterviewMinutes && PickInterviewTopic() is { } topic)
-        {
-            _items.Add(new DayItem(Activity.Interview, [topic], interviewMinutes));
-        }
+        AddLessons(Activity.NewTopics, ListNewTopics(topicCount), FreeMinutes - explainMinutes);
+        var todaysSubjects = ListedSubjects.ToHashSet(StringComparer.Ordinal);
+        _items.AddRange(explain.Plan(Math.Min(FreeMinutes, explainMinutes), todaysSubjects));
+    }
+
+    /// <summary>Failed takes come back even when the essential topics are behind, for up to half of the time.</summary>
+    private double GetExplainMinutes(ExplainDays explain)
+    {
+        const int Usual = ExplainDays.UsualMinutes;
+        var hasUsualTime = FreeMinutes >= Usual && _budget.FitsEssentials(FreeMinutes - Usual);
+        return Math.Max(hasUsualTime ? Usual : 0, Math.Min(explain.FailedMinutes, FreeMinutes / 2));
     }
 
     private void AddDayPageAndDesigns()
@@ -253,23 +254,5 @@ internal sealed class DayPlanner
                    select new DayItem(Activity.Run, [topic.Run!], SmallItemMinutes);
         var drillsComeFirst = int.IsOddInteger(_progress.StudiedOn.Count);
         return drillsComeFirst ? drills.Concat(runs) : runs.Concat(drills);
-    }
-
-    /// <summary>Picks a weak or recent topic, preferably one that hasn't had an interview.</summary>
-    private string? PickInterviewTopic()
-    {
-        var todaysSubjects = ListedSubjects.ToHashSet(StringComparer.Ordinal);
-        var topics =
-            from topic in _progress.Topics
-            let interviewedOn = _progress.FindActionDate(StudyActionKind.Interviewed, topic.Slug)
-            where topic.HasInterview || interviewedOn is not null
-            let answeredOn = _progress.Answers.GetValueOrDefault(topic.Slug)?.Last.Day
-            let isRecent = todaysSubjects.Contains(topic.Slug) || answeredOn >= _day.AddDays(-RecentDays)
-            let isWeak = _progress.Estimates.GetStanding(topic.Slug) == TopicStanding.Weak
-                || _progress.FindActionDate(StudyActionKind.MissedInterview, topic.Slug) >= interviewedOn
-            orderby isRecent || isWeak descending, interviewedOn, topic.IsInRound descending, isWeak descending,
-                answeredOn descending
-            select topic.Slug;
-        return topics.FirstOrDefault();
     }
 }

@@ -1,3 +1,5 @@
+using Interview.Practice.Explain;
+
 namespace Interview.Practice.Coaching;
 
 /// <summary>Simulates a learner who follows the plan, with evenly spaced misses at their current level.</summary>
@@ -12,7 +14,11 @@ internal sealed class ExpectedLearner(StudyProgress progress)
         {
             AnswerQuestions(list.Day, item);
             RecordActions(list.Day, item);
-            if (item.Activity == Activity.TimedDesign)
+            if (item.Activity == Activity.Explain)
+            {
+                PassTakes(list.Day, item);
+            }
+            else if (item.Activity == Activity.TimedDesign)
             {
                 progress.Apply(new StudyGap(list.Day, GapKind.Stage, $"{item.Subjects[0]}/weakest"));
                 progress.Apply(new StudyGap(list.Day, GapKind.Stage, $"{item.Subjects[0]}/next-weakest"));
@@ -30,6 +36,15 @@ internal sealed class ExpectedLearner(StudyProgress progress)
             var missesAfter = (int)(_answerCount * _missRate);
             var isRight = missesAfter == missesBefore;
             progress.Apply(new DayAnswer(day, question, isRight) { IsInExam = item.Activity == Activity.Exam });
+        }
+    }
+
+    private void PassTakes(DateOnly day, DayItem item)
+    {
+        foreach (var topic in item.Subjects)
+        {
+            var (situation, counts) = progress.GetTakeSchedule(progress.Syllabus.FindTopic(topic)!).Pick(day);
+            progress.Apply(new PastTake(topic, situation, day, counts) { Held = true, Said = 0 });
         }
     }
 

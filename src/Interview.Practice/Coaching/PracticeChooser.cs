@@ -86,7 +86,7 @@ public sealed class PracticeChooser(
 
     /// <summary>An answer to an open question isn't part of the estimate, but it starts its topic.</summary>
     private bool IsOnNewTopic(PracticeCandidate candidate) =>
-        Estimates.GetStanding(candidate.Topic) == TopicStanding.New
+        Estimates.Classify(candidate.Topic) == TopicStanding.New
         && !progress.HasDone(StudyActionKind.Said, candidate.Topic);
 
     /// <summary>People learn most when they usually succeed, so questions start one level below the goal.</summary>

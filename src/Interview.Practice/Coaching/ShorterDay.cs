@@ -32,7 +32,7 @@ internal static class ShorterDay
     {
         Activity.Reviews => 0,
         Activity.StillOpen or Activity.DayPage => 1,
-        Activity.TimedDesign or Activity.GuidedDesign or Activity.Exam or Activity.Interview => 2,
+        Activity.TimedDesign or Activity.GuidedDesign or Activity.Exam or Activity.Explain => 2,
         Activity.NewTopics => 3,
         _ => 4,
     };

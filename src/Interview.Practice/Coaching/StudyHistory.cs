@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Interview.Practice.Explain;
 
 namespace Interview.Practice.Coaching;
 
@@ -11,6 +12,9 @@ public sealed record StudyHistory(
 {
     /// <summary>The result of earlier answers, all from before today. Null if there are none.</summary>
     public StudyProgress? Checkpoint { get; init; }
+
+    /// <summary>The takes of Explain, oldest first.</summary>
+    public IReadOnlyList<PastTake> Takes { get; init; } = [];
 
     /// <summary>The shorter day that the learner has chosen for today, or null.</summary>
     public LessTime? LessTime { get; init; }
@@ -96,11 +100,8 @@ public enum StudyActionKind
     /// <summary>Solved a coding exercise.</summary>
     Coded,
 
-    /// <summary>Finished the short interview on a topic.</summary>
+    /// <summary>Finished a take of Explain on a topic.</summary>
     Interviewed,
-
-    /// <summary>Missed part of that interview.</summary>
-    MissedInterview,
 
     /// <summary>Said "I know this" about a topic.</summary>
     Skipped,

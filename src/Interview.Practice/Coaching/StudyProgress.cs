@@ -1,4 +1,6 @@
+using System.Collections.Immutable;
 using Interview.Practice.Estimates;
+using Interview.Practice.Explain;
 
 namespace Interview.Practice.Coaching;
 
@@ -15,6 +17,7 @@ public sealed class StudyProgress(Syllabus syllabus, Goal goal)
     private Dictionary<string, Mistake> _mistakes = [with(StringComparer.Ordinal)];
     private Dictionary<(StudyActionKind, string), DateOnly> _lastActionDates = [];
     private Dictionary<(GapKind, string), StudyGap> _gaps = [];
+    private Dictionary<string, ImmutableList<PastTake>> _takes = [with(StringComparer.Ordinal)];
     private SortedSet<DateOnly> _studiedOn = [];
 
     public Syllabus Syllabus => syllabus;
@@ -96,6 +99,7 @@ public sealed class StudyProgress(Syllabus syllabus, Goal goal)
         _lastActionDates = [with(_lastActionDates)],
         _gaps = [with(_gaps)],
         _mistakes = new(_mistakes, StringComparer.Ordinal),
+        _takes = new(_takes, StringComparer.Ordinal),
         _studiedOn = [.. _studiedOn],
         Pace = Pace.Copy(),
         Estimates = Estimates.Copy(),
@@ -112,6 +116,11 @@ public sealed class StudyProgress(Syllabus syllabus, Goal goal)
         foreach (var action in history.Deeds.Where(action => days(action.Day)))
         {
             Apply(action);
+        }
+
+        foreach (var take in history.Takes.Where(take => days(take.Day)))
+        {
+            Apply(take);
         }
 
         foreach (var gap in history.Gaps.Where(gap => days(gap.Day)).OrderBy(gap => gap.Day))
@@ -170,6 +179,23 @@ public sealed class StudyProgress(Syllabus syllabus, Goal goal)
 
         RecordStudyDay(action.Day);
     }
+
+    internal void Apply(PastTake take)
+    {
+        _takes[take.Topic] = _takes.GetValueOrDefault(take.Topic, []).Add(take);
+        if (take is { Counts: true, IsPassed: { } isPassed })
+        {
+            Estimates.RecordTake(take.Topic, isPassed);
+        }
+
+        if (take.IsFinished)
+        {
+            Apply(new StudyAction(take.Day, StudyActionKind.Interviewed, take.Topic));
+        }
+    }
+
+    internal TakeSchedule GetTakeSchedule(SyllabusTopic topic) =>
+        new(topic.Situations, _takes.GetValueOrDefault(topic.Slug, []));
 
     internal void Apply(StudyGap gap) => _gaps[(gap.Kind, gap.Subject)] = gap;
 

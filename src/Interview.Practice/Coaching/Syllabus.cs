@@ -74,8 +74,8 @@ public sealed record SyllabusTopic(
     /// <summary>The reading time when it's a new topic.</summary>
     public double FirstReadingMinutes => SharesEarlierGuide ? 1 : GuideMinutes;
 
-    /// <summary>Whether it has both an open question and follow-ups for the daily interview.</summary>
-    public bool HasInterview { get; init; }
+    /// <summary>The IDs of its situations in Explain, if it has any.</summary>
+    public ImmutableArray<string> Situations { get; init; } = [];
 
     public ImmutableArray<SyllabusQuestion> Drills { get; init; } = [];
 

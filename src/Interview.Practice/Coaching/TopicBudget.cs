@@ -58,7 +58,7 @@ internal sealed class TopicBudget(
         for (var left = daysLeft - 1; left >= untilDaysLeft; left--)
         {
             var minutes = left == 1 ? DayPlanner.LastDayMinutes - DayPlanner.SmallItemMinutes : progress.Goal.Minutes;
-            sum += Math.Max(0, minutes - fixedItems.GetMinutes(left) - DayPlanner.InterviewMinutes - UnusedMinutes);
+            sum += Math.Max(0, minutes - fixedItems.GetMinutes(left) - ExplainDays.UsualMinutes - UnusedMinutes);
         }
 
         return sum;

@@ -27,6 +27,7 @@ public sealed class TopicEstimates
     private const int DaysUntilShakyIsDue = 2;
 
     private Dictionary<string, Topic> _topics = [with(StringComparer.Ordinal)];
+    private HashSet<string> _failedTakes = [with(StringComparer.Ordinal)];
     private FadingTally _overall;
 
     /// <summary>The learner's chance over all topics.</summary>
@@ -35,7 +36,28 @@ public sealed class TopicEstimates
     /// <summary>The slugs of the topics that have an answer.</summary>
     public IEnumerable<string> Topics => _topics.Select(pair => pair.Key).Order(StringComparer.Ordinal);
 
-    internal TopicEstimates Copy() => new() { _topics = new(_topics, StringComparer.Ordinal), _overall = _overall };
+    /// <summary>The slugs of the topics whose latest take that counted has failed.</summary>
+    public IReadOnlySet<string> FailedTakes => _failedTakes;
+
+    internal TopicEstimates Copy() => new()
+    {
+        _topics = new(_topics, StringComparer.Ordinal),
+        _failedTakes = new(_failedTakes, StringComparer.Ordinal),
+        _overall = _overall,
+    };
+
+    /// <summary>Applies a take of Explain that counts. It doesn't move the topic's chance.</summary>
+    internal void RecordTake(string slug, bool isPassed)
+    {
+        if (isPassed)
+        {
+            _failedTakes.Remove(slug);
+        }
+        else
+        {
+            _failedTakes.Add(slug);
+        }
+    }
 
     /// <summary>Applies a first try.</summary>
     /// <param name="guessChance">The chance that a blind guess would have been correct.</param>
@@ -72,8 +94,12 @@ public sealed class TopicEstimates
     public double GetChance(string slug) =>
         _topics.TryGetValue(slug, out var topic) ? topic.Tally.Estimate(Level, LevelWeight) : Level;
 
-    /// <summary>Gets the word that pages show. It changes only with an answer on its own topic.</summary>
-    public TopicStanding GetStanding(string slug) => _topics.GetValueOrDefault(slug)?.Standing ?? TopicStanding.New;
+    /// <summary>Gets the word that pages show. It changes only with an answer or a take on its own topic.</summary>
+    public TopicStanding GetStanding(string slug)
+    {
+        var standing = _topics.GetValueOrDefault(slug)?.Standing ?? TopicStanding.New;
+        return _failedTakes.Contains(slug) && standing != TopicStanding.Weak ? TopicStanding.Shaky : standing;
+    }
 
     /// <summary>Classifies the current chance, which also moves with the overall level. Reviews follow this.</summary>
     internal TopicStanding Classify(string slug)

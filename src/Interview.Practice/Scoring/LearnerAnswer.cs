@@ -18,7 +18,7 @@ public sealed record LearnerAnswer(string Question, AnswerKind Kind, DateTimeOff
 
     public Certainty? Confidence { get; init; }
 
-    /// <summary>The ten-minute interview that asked it, or null if it's in the answer log.</summary>
+    /// <summary>The short mock that asked it, or null if it's in the answer log.</summary>
     public InterviewDrill? Interview { get; init; }
 
     public static LearnerAnswer Of(PastAnswer answer, DateOnly day)
@@ -34,7 +34,7 @@ public sealed record LearnerAnswer(string Question, AnswerKind Kind, DateTimeOff
     }
 }
 
-/// <summary>A prediction or a fix in a ten-minute interview.</summary>
+/// <summary>A prediction or a fix in a short mock.</summary>
 /// <param name="Topic">The slug of the interview's topic.</param>
 /// <param name="Number">How many interviews on the topic came before it.</param>
 public sealed record InterviewDrill(string Topic, int Number, string Title);

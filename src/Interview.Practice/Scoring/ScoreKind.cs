@@ -6,6 +6,7 @@ public enum ScoreKind
     Exam,
     Quiz,
     Mock,
+    Explain,
     Questions,
     Drills,
     Challenge,

@@ -89,7 +89,7 @@ public sealed class ScoreList
         return next;
     }
 
-    /// <summary>Returns a list with rows that don't come from single answers: mocks and challenges.</summary>
+    /// <summary>Returns a list with rows that don't come from single answers: mocks, takes, and challenges.</summary>
     public ScoreList AddRows(IEnumerable<ScoreRow> rows)
     {
         var next = Copy();

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Practice.Scoring;
 
 /// <summary>One line of a learner's scores.</summary>
-/// <param name="Id">Identifies it among the rows of its kind: a session, a round, a date, or what was solved.</param>
+/// <param name="Id">Identifies it within its kind: a session, a round, a URL, a date, or what was solved.</param>
 /// <param name="Day">The day of its latest first try, or on which it was solved.</param>
 /// <param name="At">The time of that.</param>
 public sealed record ScoreRow(ScoreKind Kind, string Id, DateOnly Day, DateTimeOffset At)
@@ -20,7 +20,7 @@ public sealed record ScoreRow(ScoreKind Kind, string Id, DateOnly Day, DateTimeO
     /// <summary>The score to show. It's empty for something solved, and for a mock that people graded.</summary>
     public Score Score => Answered with { Total = Answered.Total + Unanswered };
 
-    /// <summary>What the learner says that they said in a solo mock. It's never added to the score.</summary>
+    /// <summary>What the learner says that they said in a solo mock or a take. It's never added to the score.</summary>
     public Score OwnAccount { get; init; }
 
     /// <summary>How many mistakes there are to review, or null if an earlier release didn't record that.</summary>
@@ -32,7 +32,7 @@ public sealed record ScoreRow(ScoreKind Kind, string Id, DateOnly Day, DateTimeO
     /// <summary>The correct first tries at new questions. Only these count toward a goal.</summary>
     public int CorrectOnNew { get; init; }
 
-    /// <summary>Whether the learner had seen most of a quiz, exam, or mock before.</summary>
+    /// <summary>Whether the learner had seen most of a quiz, exam, or mock before, or a take was practice.</summary>
     public bool IsRetake { get; init; }
 
     /// <summary>Whether it's still running, or was stopped with questions left.</summary>

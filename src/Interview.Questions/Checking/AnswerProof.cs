@@ -24,6 +24,7 @@ public static class AnswerProof
         .Concat(bank.Exercises.AsParallel().SelectMany(FindFaults))
         .Concat(bank.ReservedQuestions.SelectMany(FindFaults))
         .Concat(bank.RefutedStories)
+        .Concat(bank.RefutedSituations)
         .Concat(bank.RefutedMocks)
         .Concat(bank.Scripts.Faults)
         .Concat(bank.RefutedClaims));

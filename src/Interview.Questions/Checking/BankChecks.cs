@@ -44,6 +44,7 @@ internal sealed class BankChecks(BankContent content)
             .. Check(content.StoryFiles, CheckStory, targets),
             .. Check(content.Mocks, CheckMock, targets),
             .. Check(content.Lookups, CheckLookup, targets),
+            .. content.Situations.Faults,
             .. FindMissingTexts(),
             .. FindRepeatedIds(),
             .. FindRepeatedNames(),
@@ -161,12 +162,8 @@ internal sealed class BankChecks(BankContent content)
         return faults.ToImmutableArray();
     }
 
-    private ImmutableArray<Fault> CheckGuide(ReadGuide read, LinkTargets targets)
-    {
-        var faults = CheckLinks(read.File.Path, read.Links, targets);
-        ShortInterviewChecks.Check(read, content, faults);
-        return faults.ToImmutableArray();
-    }
+    private static ImmutableArray<Fault> CheckGuide(ReadGuide read, LinkTargets targets) =>
+        CheckLinks(read.File.Path, read.Links, targets).ToImmutableArray();
 
     private ImmutableArray<Fault> CheckStory(ReadStory read, LinkTargets targets)
     {

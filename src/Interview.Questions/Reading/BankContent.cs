@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Interview.Questions.Claims;
 using Interview.Questions.Mocks;
+using Interview.Questions.Situations;
 using Interview.Questions.Stories;
 
 namespace Interview.Questions.Reading;
@@ -30,6 +31,8 @@ internal sealed record BankContent
     public required ContentFiles<ReadScenario> Scenarios { get; init; }
 
     public required ContentFiles<ReadGuide> Guides { get; init; }
+
+    public required ContentFiles<ReadSituations> Situations { get; init; }
 
     public required ContentFiles<ReadLookup> Lookups { get; init; }
 

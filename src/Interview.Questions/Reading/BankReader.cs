@@ -3,6 +3,7 @@ using System.Collections.Immutable;
 using Interview.Questions.Claims;
 using Interview.Questions.Mocks;
 using Interview.Questions.Rendering;
+using Interview.Questions.Situations;
 using Interview.Questions.Stories;
 
 namespace Interview.Questions.Reading;
@@ -47,6 +48,7 @@ internal sealed class BankReader
             Manual = manual is null ? null : new(new ContentFolders([manual]), "docs", DocumentReader.Read),
             Scenarios = scenarios,
             Guides = Open("guides", (topic, file) => GuideReader.Read(topic, file, registers, terms.Value)),
+            Situations = OpenSituations(registers, questions),
             Lookups = Open("lookups", (slug, file) => LookupReader.Read(slug, file, registers)),
             Glossary = glossary.Entries,
             Plans = Open("plans", PlanReader.Read),
@@ -58,6 +60,9 @@ internal sealed class BankReader
             Registers = registers,
         };
     }
+
+    private ContentFiles<ReadSituations> OpenSituations(Registers registers, ContentFiles<ReadQuestion> questions) =>
+        new(_folders, "situations", (topic, file) => SituationsReader.Read(topic, file, registers, questions), ".yaml");
 
     /// <summary>The last folder's list replaces the others, so that it can reorder and remove topics.</summary>
     private ImmutableArray<RankedTopic> ReadRanking(Registers registers)

@@ -3,22 +3,21 @@ using System.Globalization;
 
 namespace Interview.Questions.Reading;
 
-/// <summary>The Markdown files of one folder, such as <c>guides</c>. Each is parsed once, on first use.</summary>
+/// <summary>The files of one folder, such as <c>guides</c>. Each is parsed once, on first use.</summary>
 /// <remarks>Their text is read immediately, so a later edit can't mix two versions of the content.</remarks>
 /// <typeparam name="T">The result of parsing a file, whether or not it has errors.</typeparam>
 internal sealed class ContentFiles<T>
     where T : class
 {
-    private const string Extension = ".md";
-
     private readonly OrderedDictionary<string, Lazy<ParsedFile>> _files = [with(StringComparer.Ordinal)];
     private readonly Lazy<ImmutableArray<ParsedFile>> _all;
 
-    public ContentFiles(ContentFolders folders, string folder, Func<string, BankFile, T> parse)
+    public ContentFiles(
+        ContentFolders folders, string folder, Func<string, BankFile, T> parse, string extension = ".md")
     {
-        foreach (var name in folders.ListNames(folder, Extension))
+        foreach (var name in folders.ListNames(folder, extension))
         {
-            var file = folders.Read($"{folder}/{name}{Extension}");
+            var file = folders.Read($"{folder}/{name}{extension}");
             _files.Add(name, new(() => Parse(name, file, parse)));
         }
 

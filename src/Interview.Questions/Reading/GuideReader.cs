@@ -27,6 +27,8 @@ internal static class GuideReader
         // Render this before terms are marked, because their tooltips have IDs that can't appear twice on a page.
         var say = ReadSaySentences(markdown.Body);
         terms.Mark(markdown.Body.Blocks, topic);
+
+        // The manual has shown "interview", and an unknown key would take a company's guide out of the bank.
         var fields = new Fields(
             markdown.FrontMatter, file.Faults, ["summary", "sources", "title", "covers", "interview"]);
         var summary = fields.Text("summary");
@@ -37,7 +39,6 @@ internal static class GuideReader
             Text = file.Text,
             Title = fields.Has("covers") ? fields.Text("title") : fields.OptionalText("title"),
             Say = say,
-            Interview = ReadInterview(fields, file.Faults),
             IsLong = GuideHeadings.IsLong(markdown.Body),
             Words = parts.OfType<TextPart>().Sum(part => CountWords(part.Text.Plain)) - CountWords(say),
         };
@@ -49,26 +50,7 @@ internal static class GuideReader
             guide = guide with { Passages = passages, Covers = [.. ReadCovers(fields, passages, registers, file)] };
         }
 
-        return new ReadGuide(file, file.Faults.IsEmpty ? guide : null, [.. markdown.Body.Links])
-        {
-            InterviewLine = fields.LineOf("interview"),
-        };
-    }
-
-    private static ShortInterviewScript? ReadInterview(Fields guide, FaultList faults)
-    {
-        var map = guide.Map("interview");
-        if (map is null)
-        {
-            return null;
-        }
-
-        var fields = new Fields(map, faults, ["opening", "checks", "mock", "curveballs"]);
-        return new ShortInterviewScript(
-            fields.Text("opening"),
-            [.. fields.Texts("checks").Select(id => id.Value)],
-            fields.Has("curveballs") ? fields.Text("mock") : fields.OptionalText("mock"),
-            [.. fields.Texts("curveballs").Select(title => title.Value.Trim('"'))]);
+        return new ReadGuide(file, file.Faults.IsEmpty ? guide : null, [.. markdown.Body.Links]);
     }
 
     private static IEnumerable<(string Topic, GuidePassage Section)> ReadCovers(
@@ -129,8 +111,4 @@ internal static class GuideReader
 /// <param name="File">The source file and its errors.</param>
 /// <param name="Guide">The guide, or null if the file has errors.</param>
 /// <param name="Links">The links in it.</param>
-internal sealed record ReadGuide(BankFile File, Guide? Guide, ImmutableArray<LinkUse> Links)
-{
-    /// <summary>The line of the key <c>interview</c>.</summary>
-    public int InterviewLine { get; init; }
-}
+internal sealed record ReadGuide(BankFile File, Guide? Guide, ImmutableArray<LinkUse> Links);

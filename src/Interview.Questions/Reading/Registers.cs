@@ -1,4 +1,3 @@
-using System.Collections.Frozen;
 using System.Collections.Immutable;
 using Interview.Questions.Stories;
 using Interview.Simulation.Scenarios;

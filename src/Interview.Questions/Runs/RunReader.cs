@@ -77,7 +77,7 @@ internal sealed class RunReader
             BetterStep = ReadBetterStep(),
             HasOptionBlocks = _hasOptionBlocks,
             ShowsFix = ShownFix.Read(_run, _faults),
-            Names = ReadNames(),
+            Names = ReadNames(_run, _faults),
             Situation = ReadSituation(),
             SituationSteps = ReadSituationSteps(),
         };
@@ -275,10 +275,11 @@ internal sealed class RunReader
         return null;
     }
 
-    private Dictionary<string, string> ReadNames()
+    /// <summary>Reads <c>names</c>, the words that replace a picture's own.</summary>
+    public static Dictionary<string, string> ReadNames(Fields run, FaultList faults)
     {
         var names = new Dictionary<string, string>(StringComparer.Ordinal);
-        foreach (var entry in _run.Map("names")?.Entries ?? [])
+        foreach (var entry in run.Map("names")?.Entries ?? [])
         {
             if (entry is { Key.Length: > 0, Value: YamlText text })
             {
@@ -286,7 +287,7 @@ internal sealed class RunReader
             }
             else
             {
-                _faults.Add(entry.Line, "A name isn't a pair of texts.", "Write the picture's words: your words.");
+                faults.Add(entry.Line, "A name isn't a pair of texts.", "Write the picture's words: your words.");
             }
         }
 

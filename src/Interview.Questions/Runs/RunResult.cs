@@ -41,13 +41,17 @@ public sealed partial record RunResult(RunSetup Setup, ImmutableArray<(string Na
 
         var placeholders = PlaceholderRegex().Matches(template).Select(match => match.Value);
         RequireOutput(template, formulas: string.Concat(placeholders));
-        return PlaceholderRegex().Replace(template, match =>
+        return Format(template, decorate);
+    }
+
+    /// <summary>Replaces each formula in braces with its value.</summary>
+    internal string Format(string template, Func<string, string>? decorate = null) =>
+        PlaceholderRegex().Replace(template, match =>
         {
             var formula = match.Value[1..^1];
             var value = ProseNumbers.GroupThousands(Compute(formula));
             return decorate is null ? value : decorate(value);
         });
-    }
 
     /// <summary>Converts a result's name to the one that formulas use.</summary>
     internal static string ToIdentifier(string name) => name.Replace('-', '_');

@@ -16,7 +16,7 @@ public sealed class FollowUpPromptTests
         _played.Stored.Draw("Checkout → Stripe");
         _played.Send(_played.CreateCommand() with { Texts = ["Retry."], Pointed = ["Stripe", "gone"] });
 
-        var sent = JsonElement.Parse(new FollowUpPrompt(_played.Current).Build().UserMessage);
+        var sent = JsonElement.Parse(FollowUpPrompt.ForStep(_played.Current).Build().UserMessage);
 
         Assert.StartsWith("The provider doesn't answer", Read("question"), StringComparison.Ordinal);
         Assert.Equal(3, sent.GetProperty("checks").GetArrayLength());
@@ -35,7 +35,7 @@ public sealed class FollowUpPromptTests
     {
         _played.Stored.Draw(string.Join(", ", Enumerable.Range(0, 200).Select(box => $"API → Worker {box}")));
         _played.Answer(string.Concat(Enumerable.Repeat(word, StepHandler.MaxTextLength / word.Length)));
-        var prompt = new FollowUpPrompt(_played.Current);
+        var prompt = FollowUpPrompt.ForStep(_played.Current);
 
         var request = prompt.Build();
 
@@ -51,6 +51,6 @@ public sealed class FollowUpPromptTests
         _played.Answer("Retry.");
         var reply = Reply.Replace("Fine.", string.Join(' ', Enumerable.Repeat("so", words)), StringComparison.Ordinal);
 
-        Assert.Equal(isUsed, new FollowUpPrompt(_played.Current).Parse("model", reply) is not null);
+        Assert.Equal(isUsed, FollowUpPrompt.ForStep(_played.Current).Parse("model", reply) is not null);
     }
 }

@@ -103,7 +103,7 @@ public sealed class CoachProperties
             Assert.NotNull(lists[0][Activity.ReadDesign]);
             Assert.Contains(lists, list => list[Activity.GuidedDesign] is not null);
             Assert.All(lists, list => Assert.True(
-                list[Activity.Interview] is { IsDone: true } || (minutes == 45 && list.Minutes > 35)));
+                list[Activity.Explain] is { IsDone: true } || (minutes == 45 && list.Minutes > 35)));
         });
 
     private static string[] Lines(DayList list) =>

@@ -124,7 +124,7 @@ public sealed class CoachTests
 
         for (var day = 1; day <= 10; day++)
         {
-            topics.Add(_learner.Study(day).List[Activity.Interview]!.Subjects[0]);
+            topics.Add(_learner.Study(day).List[Activity.Explain]!.Subjects[0]);
             _learner.Did(day, StudyActionKind.MissedInterview, topics[^1]);
         }
 

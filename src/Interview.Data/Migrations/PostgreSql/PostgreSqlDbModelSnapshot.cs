@@ -9,3664 +9,3756 @@ using Npgsql.EntityFrameworkCore.PostgreSQL.Metadata;
 
 #nullable disable
 
-namespace Interview.Data.Migrations.PostgreSql
+namespace Interview.Data.Migrations.PostgreSql;
+
+[DbContext(typeof(PostgreSqlDb))]
+partial class PostgreSqlDbModelSnapshot : ModelSnapshot
 {
-    [DbContext(typeof(PostgreSqlDb))]
-    partial class PostgreSqlDbModelSnapshot : ModelSnapshot
+    // If you encounter a merge conflict in the line below, it means you need to
+    // discard one of the migration branches and recreate its migrations on top of
+    // the other branch. See https://aka.ms/efcore-docs-migrations-conflicts for more info.
+    public override string LastMigrationId => "20270108110541_Format9";
+
+    protected override void BuildModel(ModelBuilder modelBuilder)
     {
-        protected override void BuildModel(ModelBuilder modelBuilder)
-        {
 #pragma warning disable 612, 618
-            modelBuilder
-                .HasAnnotation("ProductVersion", "10.0.15")
-                .HasAnnotation("Relational:MaxIdentifierLength", 63);
-
-            NpgsqlModelBuilderExtensions.UseIdentityByDefaultColumns(modelBuilder);
-
-            modelBuilder.Entity("Interview.Data.Accounts.Account", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<int>("AccessFailedCount")
-                        .HasColumnType("integer")
-                        .HasColumnName("access_failed_count");
-
-                    b.Property<DateTimeOffset?>("BlockedAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("blocked_at");
-
-                    b.Property<string>("ConcurrencyStamp")
-                        .IsConcurrencyToken()
-                        .HasColumnType("text")
-                        .HasColumnName("concurrency_stamp");
-
-                    b.Property<string>("Email")
-                        .HasColumnType("text")
-                        .HasColumnName("email");
-
-                    b.Property<bool>("EmailConfirmed")
-                        .HasColumnType("boolean")
-                        .HasColumnName("email_confirmed");
-
-                    b.Property<bool>("IsOperator")
-                        .HasColumnType("boolean")
-                        .HasColumnName("is_operator");
-
-                    b.Property<bool>("LockoutEnabled")
-                        .HasColumnType("boolean")
-                        .HasColumnName("lockout_enabled");
-
-                    b.Property<DateTimeOffset?>("LockoutEnd")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("lockout_end");
-
-                    b.Property<string>("NormalizedEmail")
-                        .HasColumnType("text")
-                        .HasColumnName("normalized_email");
-
-                    b.Property<string>("PasswordHash")
-                        .HasColumnType("text")
-                        .HasColumnName("password_hash");
-
-                    b.Property<string>("SecurityStamp")
-                        .HasColumnType("text")
-                        .HasColumnName("security_stamp");
-
-                    b.Property<DateTimeOffset?>("SeenAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("seen_at");
-
-                    b.Property<bool>("TwoFactorEnabled")
-                        .HasColumnType("boolean")
-                        .HasColumnName("two_factor_enabled");
-
-                    b.HasKey("Id")
-                        .HasName("pk_accounts");
-
-                    b.HasIndex("IsOperator")
-                        .HasDatabaseName("ix_accounts_is_operator")
-                        .HasFilter("is_operator");
-
-                    b.HasIndex("NormalizedEmail")
-                        .IsUnique()
-                        .HasDatabaseName("ix_accounts_normalized_email");
-
-                    b.ToTable("accounts");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.AnnouncementRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<DateTimeOffset>("EndsAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("ends_at");
-
-                    b.Property<string>("Text")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("text");
-
-                    b.HasKey("Id")
-                        .HasName("pk_announcements");
-
-                    b.ToTable("announcements");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.ApiAnswerRow", b =>
-                {
-                    b.Property<Guid>("By")
-                        .HasColumnType("uuid")
-                        .HasColumnName("by");
-
-                    b.Property<string>("RequestHash")
-                        .HasColumnType("text")
-                        .HasColumnName("request_hash");
-
-                    b.Property<byte[]>("Answer")
-                        .IsRequired()
-                        .HasColumnType("bytea")
-                        .HasColumnName("answer");
-
-                    b.Property<DateTimeOffset>("At")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("at");
-
-                    b.Property<Guid>("OrganizationId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("organization_id");
-
-                    b.HasKey("By", "RequestHash")
-                        .HasName("pk_api_answers");
-
-                    b.ToTable("api_answers");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.ApiKeyRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<DateTimeOffset>("CreatedAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("created_at");
-
-                    b.Property<string>("KeyHash")
-                        .HasColumnType("text")
-                        .HasColumnName("key_hash");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("name");
-
-                    b.Property<Guid>("OrganizationId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("organization_id");
-
-                    b.Property<string>("Scopes")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("scopes");
-
-                    b.HasKey("Id")
-                        .HasName("pk_api_keys");
-
-                    b.HasIndex("KeyHash")
-                        .IsUnique()
-                        .HasDatabaseName("ix_api_keys_key_hash");
-
-                    b.HasIndex("OrganizationId")
-                        .HasDatabaseName("ix_api_keys_organization_id");
-
-                    b.ToTable("api_keys");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.AppliedUpgradeRow", b =>
-                {
-                    b.Property<int>("Step")
-                        .HasColumnType("integer")
-                        .HasColumnName("step");
-
-                    b.HasKey("Step")
-                        .HasName("pk_applied_upgrades");
-
-                    b.ToTable("applied_upgrades");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.AssessmentRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<string>("AdvanceMessage")
-                        .HasColumnType("text")
-                        .HasColumnName("advance_message");
-
-                    b.Property<string>("DeclineMessage")
-                        .HasColumnType("text")
-                        .HasColumnName("decline_message");
-
-                    b.Property<DateTimeOffset?>("DeletionWarnedOf")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("deletion_warned_of");
-
-                    b.Property<bool>("HasOneReviewer")
-                        .HasColumnType("boolean")
-                        .HasColumnName("has_one_reviewer");
-
-                    b.Property<bool>("IsClosed")
-                        .HasColumnType("boolean")
-                        .HasColumnName("is_closed");
-
-                    b.Property<bool>("IsInterviewOnly")
-                        .HasColumnType("boolean")
-                        .HasColumnName("is_interview_only");
-
-                    b.Property<string>("OpenKeyHash")
-                        .HasColumnType("text")
-                        .HasColumnName("open_key_hash");
-
-                    b.Property<int>("OpenMost")
-                        .HasColumnType("integer")
-                        .HasColumnName("open_most");
-
-                    b.Property<Guid>("OrganizationId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("organization_id");
-
-                    b.Property<double?>("PassingScore")
-                        .HasColumnType("double precision")
-                        .HasColumnName("passing_score");
-
-                    b.Property<Guid?>("ReplacedBy")
-                        .HasColumnType("uuid")
-                        .HasColumnName("replaced_by");
-
-                    b.Property<Guid>("SetId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("set_id");
-
-                    b.Property<int?>("UpdatedVersion")
-                        .HasColumnType("integer")
-                        .HasColumnName("updated_version");
-
-                    b.Property<int>("Version")
-                        .HasColumnType("integer")
-                        .HasColumnName("version");
-
-                    b.Property<string>("VersionMap")
-                        .HasColumnType("text")
-                        .HasColumnName("version_map");
-
-                    b.ComplexProperty(typeof(Dictionary<string, object>), "Terms", "Interview.Data.Model.AssessmentRow.Terms#AssessmentTerms", b1 =>
-                        {
-                            b1.IsRequired();
-
-                            b1.Property<DateTimeOffset>("ClosesAt")
-                                .HasColumnType("timestamp with time zone")
-                                .HasColumnName("closes_at");
-
-                            b1.Property<string>("ContactEmail")
-                                .IsRequired()
-                                .HasColumnType("text")
-                                .HasColumnName("contact_email");
-
-                            b1.Property<string>("ContactName")
-                                .IsRequired()
-                                .HasColumnType("text")
-                                .HasColumnName("contact_name");
-
-                            b1.Property<int?>("DaysToStart")
-                                .HasColumnType("integer")
-                                .HasColumnName("days_to_start");
-
-                            b1.Property<string>("EmailText")
-                                .IsRequired()
-                                .HasColumnType("text")
-                                .HasColumnName("email_text");
-
-                            b1.Property<int>("ExtraPercentMost")
-                                .HasColumnType("integer")
-                                .HasColumnName("extra_percent_most");
-
-                            b1.Property<string>("Help")
-                                .HasColumnType("text")
-                                .HasColumnName("help");
-
-                            b1.Property<DateTimeOffset>("KeepUntil")
-                                .HasColumnType("timestamp with time zone")
-                                .HasColumnName("keep_until");
-
-                            b1.Property<int>("Minutes")
-                                .HasColumnType("integer")
-                                .HasColumnName("minutes");
-
-                            b1.Property<DateTimeOffset>("OpensAt")
-                                .HasColumnType("timestamp with time zone")
-                                .HasColumnName("opens_at");
-
-                            b1.Property<bool>("RecordsFocus")
-                                .HasColumnType("boolean")
-                                .HasColumnName("records_focus");
-
-                            b1.Property<bool>("RecordsPastes")
-                                .HasColumnType("boolean")
-                                .HasColumnName("records_pastes");
-
-                            b1.Property<bool>("Reminds")
-                                .HasColumnType("boolean")
-                                .HasColumnName("reminds");
-
-                            b1.Property<string>("Shows")
-                                .IsRequired()
-                                .HasColumnType("text")
-                                .HasColumnName("shows");
-
-                            b1.Property<bool>("SkipsDemographicSurvey")
-                                .HasColumnType("boolean")
-                                .HasColumnName("skips_demographic_survey");
-
-                            b1.Property<string>("TimeZone")
-                                .HasColumnType("text")
-                                .HasColumnName("time_zone");
-
-                            b1.Property<string>("Title")
-                                .IsRequired()
-                                .HasColumnType("text")
-                                .HasColumnName("title");
-
-                            b1.Property<string>("Welcome")
-                                .IsRequired()
-                                .HasColumnType("text")
-                                .HasColumnName("welcome");
-                        });
-
-                    b.HasKey("Id")
-                        .HasName("pk_assessments");
-
-                    b.HasIndex("OpenKeyHash")
-                        .IsUnique()
-                        .HasDatabaseName("ix_assessments_open_key_hash");
-
-                    b.HasIndex("OrganizationId", "Id")
-                        .HasDatabaseName("ix_assessments_organization_id_id");
-
-                    b.ToTable("assessments");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.AttemptRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<DateTimeOffset>("At")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("at");
-
-                    b.Property<int?>("Certainty")
-                        .HasColumnType("integer")
-                        .HasColumnName("certainty");
-
-                    b.Property<string>("ContentHash")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("content_hash");
-
-                    b.Property<int>("Hints")
-                        .HasColumnType("integer")
-                        .HasColumnName("hints");
-
-                    b.Property<bool>("MovesSchedule")
-                        .HasColumnType("boolean")
-                        .HasColumnName("moves_schedule");
-
-                    b.Property<int?>("Place")
-                        .HasColumnType("integer")
-                        .HasColumnName("place");
-
-                    b.Property<string>("QuestionId")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("question_id");
-
-                    b.Property<string>("Reread")
-                        .HasColumnType("text")
-                        .HasColumnName("reread");
-
-                    b.Property<string>("Response")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("response");
-
-                    b.Property<double>("Score")
-                        .HasColumnType("double precision")
-                        .HasColumnName("score");
-
-                    b.Property<long>("Seed")
-                        .HasColumnType("bigint")
-                        .HasColumnName("seed");
-
-                    b.Property<Guid?>("SessionId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("session_id");
-
-                    b.Property<int?>("TookMs")
-                        .HasColumnType("integer")
-                        .HasColumnName("took_ms");
-
-                    b.Property<int>("Try")
-                        .HasColumnType("integer")
-                        .HasColumnName("try");
-
-                    b.Property<Guid>("UserId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("user_id");
-
-                    b.Property<string>("Verdict")
-                        .HasColumnType("text")
-                        .HasColumnName("verdict");
-
-                    b.HasKey("Id")
-                        .HasName("pk_attempts");
-
-                    b.HasIndex("SessionId", "Place", "Try")
-                        .IsUnique()
-                        .HasDatabaseName("ix_attempts_session_id_place_try");
-
-                    b.HasIndex("UserId", "SessionId", "QuestionId")
-                        .HasDatabaseName("ix_attempts_user_id_session_id_question_id")
-                        .HasFilter("verdict IS NOT NULL");
-
-                    b.HasIndex("UserId", "At", "SessionId", "Place", "Try", "QuestionId", "Score", "Certainty", "TookMs", "MovesSchedule")
-                        .HasDatabaseName("ix_attempts_past");
-
-                    b.ToTable("attempts");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.AuditEntryRow", b =>
-                {
-                    b.Property<Guid>("OrganizationId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("organization_id");
-
-                    b.Property<Guid>("Id")
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<string>("Act")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("act");
-
-                    b.Property<int?>("Affected")
-                        .HasColumnType("integer")
-                        .HasColumnName("affected");
-
-                    b.Property<string>("After")
-                        .HasColumnType("text")
-                        .HasColumnName("after");
-
-                    b.Property<Guid?>("AssessmentId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("assessment_id");
-
-                    b.Property<DateTimeOffset>("At")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("at");
-
-                    b.Property<string>("Before")
-                        .HasColumnType("text")
-                        .HasColumnName("before");
-
-                    b.Property<Guid>("By")
-                        .HasColumnType("uuid")
-                        .HasColumnName("by");
-
-                    b.Property<int?>("CandidateNumber")
-                        .HasColumnType("integer")
-                        .HasColumnName("candidate_number");
-
-                    b.Property<string>("Detail")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("detail");
-
-                    b.Property<string>("Reason")
-                        .HasColumnType("text")
-                        .HasColumnName("reason");
-
-                    b.Property<Guid>("Subject")
-                        .HasColumnType("uuid")
-                        .HasColumnName("subject");
-
-                    b.HasKey("OrganizationId", "Id")
-                        .HasName("pk_audit_entries");
-
-                    b.HasIndex("AssessmentId", "At")
-                        .HasDatabaseName("ix_audit_entries_assessment_id_at");
-
-                    b.HasIndex("AssessmentId", "CandidateNumber")
-                        .HasDatabaseName("ix_audit_entries_assessment_id_candidate_number");
-
-                    b.ToTable("audit_entries");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.CandidateInterviewRow", b =>
-                {
-                    b.Property<Guid>("CandidateId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("candidate_id");
-
-                    b.Property<Guid>("SessionId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("session_id");
-
-                    b.Property<Guid>("InterviewerId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("interviewer_id");
-
-                    b.Property<string>("Notes")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("notes");
-
-                    b.Property<string>("OpenerMarks")
-                        .HasColumnType("text")
-                        .HasColumnName("opener_marks");
-
-                    b.HasKey("CandidateId", "SessionId")
-                        .HasName("pk_candidate_interviews");
-
-                    b.HasIndex("SessionId")
-                        .IsUnique()
-                        .HasDatabaseName("ix_candidate_interviews_session_id");
-
-                    b.ToTable("candidate_interviews");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.CandidateLinkRow", b =>
-                {
-                    b.Property<Guid>("CandidateId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("candidate_id");
-
-                    b.Property<Guid>("PersonId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("person_id");
-
-                    b.HasKey("CandidateId")
-                        .HasName("pk_candidate_links");
-
-                    b.HasIndex("PersonId")
-                        .HasDatabaseName("ix_candidate_links_person_id");
-
-                    b.ToTable("candidate_links");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.CandidateRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<Guid>("AssessmentId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("assessment_id");
-
-                    b.Property<bool>("AwaitsReminder")
-                        .HasColumnType("boolean")
-                        .HasColumnName("awaits_reminder");
-
-                    b.Property<Guid?>("BrowserId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("browser_id");
-
-                    b.Property<DateTimeOffset?>("Deadline")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("deadline");
-
-                    b.Property<string>("Decision")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("decision");
-
-                    b.Property<string>("DecisionEmailState")
-                        .HasColumnType("text")
-                        .HasColumnName("decision_email_state");
-
-                    b.Property<string>("DecisionMessage")
-                        .HasColumnType("text")
-                        .HasColumnName("decision_message");
-
-                    b.Property<DateTimeOffset?>("DecisionSentAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("decision_sent_at");
-
-                    b.Property<DateTimeOffset?>("DeletionAskedAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("deletion_asked_at");
-
-                    b.Property<string>("DismissedDecision")
-                        .HasColumnType("text")
-                        .HasColumnName("dismissed_decision");
-
-                    b.Property<string>("Email")
-                        .HasColumnType("text")
-                        .HasColumnName("email");
-
-                    b.Property<string>("EmailState")
-                        .HasColumnType("text")
-                        .HasColumnName("email_state");
-
-                    b.Property<string>("ExternalId")
-                        .HasColumnType("text")
-                        .HasColumnName("external_id");
-
-                    b.Property<int>("ExtraMinutes")
-                        .HasColumnType("integer")
-                        .HasColumnName("extra_minutes");
-
-                    b.Property<bool>("HasAnsweredGroups")
-                        .HasColumnType("boolean")
-                        .HasColumnName("has_answered_groups");
-
-                    b.Property<bool>("HasSharedEmail")
-                        .HasColumnType("boolean")
-                        .HasColumnName("has_shared_email");
-
-                    b.Property<bool>("IsColleague")
-                        .HasColumnType("boolean")
-                        .HasColumnName("is_colleague");
-
-                    b.Property<bool>("IsEmailProven")
-                        .HasColumnType("boolean")
-                        .HasColumnName("is_email_proven");
-
-                    b.Property<bool>("IsFinished")
-                        .HasColumnType("boolean")
-                        .HasColumnName("is_finished");
-
-                    b.Property<bool>("IsFromOpenLink")
-                        .HasColumnType("boolean")
-                        .HasColumnName("is_from_open_link");
-
-                    b.Property<string>("KeyHash")
-                        .HasColumnType("text")
-                        .HasColumnName("key_hash");
-
-                    b.Property<Guid?>("LearnerId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("learner_id");
-
-                    b.Property<byte[]>("LockedKey")
-                        .HasColumnType("bytea")
-                        .HasColumnName("locked_key");
-
-                    b.Property<string>("Name")
-                        .HasColumnType("text")
-                        .HasColumnName("name");
-
-                    b.Property<int>("Number")
-                        .HasColumnType("integer")
-                        .HasColumnName("number");
-
-                    b.Property<string>("Openers")
-                        .HasColumnType("text")
-                        .HasColumnName("openers");
-
-                    b.Property<int?>("PublishedStatus")
-                        .HasColumnType("integer")
-                        .HasColumnName("published_status");
-
-                    b.Property<int?>("ReopenedMinutes")
-                        .HasColumnType("integer")
-                        .HasColumnName("reopened_minutes");
-
-                    b.Property<DateTimeOffset?>("ResultDueAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("result_due_at");
-
-                    b.Property<string>("SentDecision")
-                        .HasColumnType("text")
-                        .HasColumnName("sent_decision");
-
-                    b.Property<Guid?>("SessionId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("session_id");
-
-                    b.Property<string>("ToldGroup")
-                        .HasColumnType("text")
-                        .HasColumnName("told_group");
-
-                    b.Property<string>("ToldResult")
-                        .HasColumnType("text")
-                        .HasColumnName("told_result");
-
-                    b.Property<string>("Tracker")
-                        .HasColumnType("text")
-                        .HasColumnName("tracker");
-
-                    b.Property<string>("TrackerAddress")
-                        .HasColumnType("text")
-                        .HasColumnName("tracker_address");
-
-                    b.HasKey("Id")
-                        .HasName("pk_candidates");
-
-                    b.HasIndex("BrowserId")
-                        .HasDatabaseName("ix_candidates_browser_id");
-
-                    b.HasIndex("KeyHash")
-                        .IsUnique()
-                        .HasDatabaseName("ix_candidates_key_hash");
-
-                    b.HasIndex("ResultDueAt")
-                        .HasDatabaseName("ix_candidates_result_due_at")
-                        .HasFilter("result_due_at IS NOT NULL");
-
-                    b.HasIndex("SessionId")
-                        .HasDatabaseName("ix_candidates_session_id");
-
-                    b.HasIndex("AssessmentId", "Name")
-                        .HasDatabaseName("ix_candidates_assessment_id_name")
-                        .HasFilter("name IS NULL");
-
-                    b.HasIndex("AssessmentId", "Number")
-                        .IsUnique()
-                        .HasDatabaseName("ix_candidates_assessment_id_number");
-
-                    b.HasIndex("PublishedStatus", "AssessmentId")
-                        .HasDatabaseName("ix_candidates_published_status_assessment_id");
-
-                    b.ToTable("candidates");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.ContentRow", b =>
-                {
-                    b.Property<string>("Hash")
-                        .HasColumnType("text")
-                        .HasColumnName("hash");
-
-                    b.Property<string>("PreviousRevisedSource")
-                        .HasColumnType("text")
-                        .HasColumnName("previous_revised_source");
-
-                    b.Property<string>("QuestionId")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("question_id");
-
-                    b.Property<int>("ReaderVersion")
-                        .HasColumnType("integer")
-                        .HasColumnName("reader_version");
-
-                    b.Property<string>("RevisedSource")
-                        .HasColumnType("text")
-                        .HasColumnName("revised_source");
-
-                    b.Property<string>("Source")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("source");
-
-                    b.HasKey("Hash")
-                        .HasName("pk_contents");
-
-                    b.HasIndex("QuestionId")
-                        .HasDatabaseName("ix_contents_question_id");
-
-                    b.HasIndex("ReaderVersion")
-                        .HasDatabaseName("ix_contents_reader_version")
-                        .HasFilter("reader_version = 0");
-
-                    b.ToTable("contents");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.CorrectionRow", b =>
-                {
-                    b.Property<Guid>("AssessmentId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("assessment_id");
-
-                    b.Property<string>("ContentHash")
-                        .HasColumnType("text")
-                        .HasColumnName("content_hash");
-
-                    b.Property<string>("CorrectedHash")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("corrected_hash");
-
-                    b.Property<string>("Entries")
-                        .HasColumnType("text")
-                        .HasColumnName("entries");
-
-                    b.Property<string>("QuestionId")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("question_id");
-
-                    b.HasKey("AssessmentId", "ContentHash")
-                        .HasName("pk_corrections");
-
-                    b.ToTable("corrections");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.DatabaseOriginRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<DateTimeOffset>("CreatedAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("created_at");
-
-                    b.HasKey("Id")
-                        .HasName("pk_database_origins");
-
-                    b.ToTable("database_origins");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.DecisionRow", b =>
-                {
-                    b.Property<Guid>("CandidateId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("candidate_id");
-
-                    b.Property<Guid>("Id")
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<DateTimeOffset>("At")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("at");
-
-                    b.Property<Guid>("By")
-                        .HasColumnType("uuid")
-                        .HasColumnName("by");
-
-                    b.Property<string>("Decision")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("decision");
-
-                    b.Property<bool>("IsRoundKnown")
-                        .HasColumnType("boolean")
-                        .HasColumnName("is_round_known");
-
-                    b.Property<string>("Reason")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("reason");
-
-                    b.HasKey("CandidateId", "Id")
-                        .HasName("pk_decisions");
-
-                    b.ToTable("decisions");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.DeletionRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<DateTimeOffset>("At")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("at");
-
-                    b.Property<string>("Item")
-                        .HasColumnType("text")
-                        .HasColumnName("item");
-
-                    b.Property<string>("Kind")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("kind");
-
-                    b.Property<Guid>("Subject")
-                        .HasColumnType("uuid")
-                        .HasColumnName("subject");
-
-                    b.HasKey("Id")
-                        .HasName("pk_deletions");
-
-                    b.HasIndex("Subject")
-                        .HasDatabaseName("ix_deletions_subject");
-
-                    b.ToTable("deletions");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.DeliveryRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<string>("Body")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("body");
-
-                    b.Property<DateTimeOffset>("CreatedAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("created_at");
-
-                    b.Property<DateTimeOffset?>("DeliveredAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("delivered_at");
-
-                    b.Property<DateTimeOffset?>("DueAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("due_at");
-
-                    b.Property<string>("Event")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("event");
-
-                    b.Property<string>("Outcome")
-                        .HasColumnType("text")
-                        .HasColumnName("outcome");
-
-                    b.Property<int>("Tries")
-                        .HasColumnType("integer")
-                        .HasColumnName("tries");
-
-                    b.Property<Guid>("WebhookId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("webhook_id");
-
-                    b.HasKey("Id")
-                        .HasName("pk_deliveries");
-
-                    b.HasIndex("DueAt")
-                        .HasDatabaseName("ix_deliveries_due_at")
-                        .HasFilter("due_at IS NOT NULL");
-
-                    b.HasIndex("WebhookId", "Id")
-                        .HasDatabaseName("ix_deliveries_webhook_id_id");
-
-                    b.ToTable("deliveries");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.DraftRow", b =>
-                {
-                    b.Property<Guid>("UserId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("user_id");
-
-                    b.Property<string>("Name")
-                        .HasColumnType("text")
-                        .HasColumnName("name");
-
-                    b.Property<DateTimeOffset>("ChangedAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("changed_at");
-
-                    b.Property<int>("Number")
-                        .HasColumnType("integer")
-                        .HasColumnName("number");
-
-                    b.Property<string>("Text")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("text");
-
-                    b.HasKey("UserId", "Name")
-                        .HasName("pk_drafts");
-
-                    b.HasIndex("ChangedAt")
-                        .HasDatabaseName("ix_drafts_changed_at");
-
-                    b.ToTable("drafts");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.EmailRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<Guid?>("AccountId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("account_id");
-
-                    b.Property<Guid?>("CandidateId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("candidate_id");
-
-                    b.Property<DateTimeOffset>("DueAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("due_at");
-
-                    b.Property<DateTimeOffset>("ExpiresAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("expires_at");
-
-                    b.Property<Guid?>("InterviewId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("interview_id");
-
-                    b.Property<string>("Later")
-                        .HasColumnType("text")
-                        .HasColumnName("later");
-
-                    b.Property<byte[]>("Locked")
-                        .IsRequired()
-                        .HasColumnType("bytea")
-                        .HasColumnName("locked");
-
-                    b.Property<int>("Tries")
-                        .HasColumnType("integer")
-                        .HasColumnName("tries");
-
-                    b.HasKey("Id")
-                        .HasName("pk_emails");
-
-                    b.HasIndex("AccountId")
-                        .HasDatabaseName("ix_emails_account_id");
-
-                    b.HasIndex("CandidateId")
-                        .HasDatabaseName("ix_emails_candidate_id");
-
-                    b.HasIndex("DueAt")
-                        .HasDatabaseName("ix_emails_due_at");
-
-                    b.ToTable("emails");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.EstimateRow", b =>
-                {
-                    b.Property<Guid>("AssessmentId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("assessment_id");
-
-                    b.Property<Guid>("MemberId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("member_id");
-
-                    b.Property<int>("Slot")
-                        .HasColumnType("integer")
-                        .HasColumnName("slot");
-
-                    b.Property<int>("Estimate")
-                        .HasColumnType("integer")
-                        .HasColumnName("estimate");
-
-                    b.Property<bool>("FollowsScores")
-                        .HasColumnType("boolean")
-                        .HasColumnName("follows_scores");
-
-                    b.HasKey("AssessmentId", "MemberId", "Slot")
-                        .HasName("pk_estimates");
-
-                    b.ToTable("estimates");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.EvidenceRow", b =>
-                {
-                    b.Property<Guid>("CandidateId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("candidate_id");
-
-                    b.Property<Guid>("Id")
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<DateTimeOffset>("At")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("at");
-
-                    b.Property<string>("Kind")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("kind");
-
-                    b.Property<int>("Size")
-                        .HasColumnType("integer")
-                        .HasColumnName("size");
-
-                    b.HasKey("CandidateId", "Id")
-                        .HasName("pk_evidence");
-
-                    b.ToTable("evidence");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.GroupCountRow", b =>
-                {
-                    b.Property<Guid>("AssessmentId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("assessment_id");
-
-                    b.Property<bool>("IsAdvanced")
-                        .HasColumnType("boolean")
-                        .HasColumnName("is_advanced");
-
-                    b.Property<string>("Name")
-                        .HasColumnType("text")
-                        .HasColumnName("name");
-
-                    b.Property<int>("Count")
-                        .HasColumnType("integer")
-                        .HasColumnName("count");
-
-                    b.HasKey("AssessmentId", "IsAdvanced", "Name")
-                        .HasName("pk_group_counts");
-
-                    b.ToTable("group_counts");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.HeartbeatRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<DateTimeOffset>("At")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("at");
-
-                    b.HasKey("Id")
-                        .HasName("pk_heartbeats");
-
-                    b.ToTable("heartbeats");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.InterviewBoardRow", b =>
-                {
-                    b.Property<Guid>("InterviewId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("interview_id");
-
-                    b.Property<string>("Drawing")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("drawing");
-
-                    b.Property<int>("Number")
-                        .HasColumnType("integer")
-                        .HasColumnName("number");
-
-                    b.HasKey("InterviewId")
-                        .HasName("pk_interview_boards");
-
-                    b.ToTable("interview_boards");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.InterviewDecisionRow", b =>
-                {
-                    b.Property<Guid>("InterviewId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("interview_id");
-
-                    b.Property<Guid>("Id")
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<DateTimeOffset>("At")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("at");
-
-                    b.Property<Guid>("By")
-                        .HasColumnType("uuid")
-                        .HasColumnName("by");
-
-                    b.Property<string>("Decision")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("decision");
-
-                    b.Property<string>("Reason")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("reason");
-
-                    b.HasKey("InterviewId", "Id")
-                        .HasName("pk_interview_decisions");
-
-                    b.ToTable("interview_decisions");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.ItemEventRow", b =>
-                {
-                    b.Property<Guid>("ItemId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("item_id");
-
-                    b.Property<Guid>("Id")
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<DateTimeOffset>("At")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("at");
-
-                    b.Property<Guid>("By")
-                        .HasColumnType("uuid")
-                        .HasColumnName("by");
-
-                    b.Property<string>("Comment")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("comment");
-
-                    b.Property<string>("ContentHash")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("content_hash");
-
-                    b.Property<Guid>("OrganizationId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("organization_id");
-
-                    b.Property<string>("Source")
-                        .HasColumnType("text")
-                        .HasColumnName("source");
-
-                    b.Property<string>("Step")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("step");
-
-                    b.HasKey("ItemId", "Id")
-                        .HasName("pk_item_events");
-
-                    b.ToTable("item_events");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.JoinRuleRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<string>("Domain")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("domain");
-
-                    b.Property<Guid>("OrganizationId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("organization_id");
-
-                    b.Property<string>("Provider")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("provider");
-
-                    b.Property<string>("Role")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("role");
-
-                    b.HasKey("Id")
-                        .HasName("pk_join_rules");
-
-                    b.HasIndex("Provider", "Domain")
-                        .HasDatabaseName("ix_join_rules_provider_domain");
-
-                    b.HasIndex("OrganizationId", "Provider", "Domain")
-                        .IsUnique()
-                        .HasDatabaseName("ix_join_rules_organization_id_provider_domain");
-
-                    b.ToTable("join_rules");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.KeptItemRow", b =>
-                {
-                    b.Property<Guid>("UserId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("user_id");
-
-                    b.Property<string>("Item")
-                        .HasColumnType("text")
-                        .HasColumnName("item");
-
-                    b.Property<DateTimeOffset>("ChangedAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("changed_at");
-
-                    b.Property<bool>("IsBookmarked")
-                        .HasColumnType("boolean")
-                        .HasColumnName("is_bookmarked");
-
-                    b.Property<bool>("IsRead")
-                        .HasColumnType("boolean")
-                        .HasColumnName("is_read");
-
-                    b.Property<string>("Note")
-                        .HasColumnType("text")
-                        .HasColumnName("note");
-
-                    b.HasKey("UserId", "Item")
-                        .HasName("pk_kept_items");
-
-                    b.ToTable("kept_items");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.LiveInterviewRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<DateTimeOffset?>("CanceledAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("canceled_at");
-
-                    b.Property<Guid>("CandidateId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("candidate_id");
-
-                    b.Property<DateTimeOffset>("CreatedAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("created_at");
-
-                    b.Property<Guid?>("CreatedBy")
-                        .HasColumnType("uuid")
-                        .HasColumnName("created_by");
-
-                    b.Property<string>("Decision")
-                        .IsRequired()
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("text")
-                        .HasDefaultValue("Open")
-                        .HasColumnName("decision");
-
-                    b.Property<string>("DecisionEmailState")
-                        .HasColumnType("text")
-                        .HasColumnName("decision_email_state");
-
-                    b.Property<string>("DecisionMessage")
-                        .HasColumnType("text")
-                        .HasColumnName("decision_message");
-
-                    b.Property<DateTimeOffset?>("DecisionSentAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("decision_sent_at");
-
-                    b.Property<string>("DismissedDecision")
-                        .HasColumnType("text")
-                        .HasColumnName("dismissed_decision");
-
-                    b.Property<DateTimeOffset?>("EndedAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("ended_at");
-
-                    b.Property<string>("FrozenReport")
-                        .HasColumnType("text")
-                        .HasColumnName("frozen_report");
-
-                    b.Property<bool>("HasLegacyDecision")
-                        .HasColumnType("boolean")
-                        .HasColumnName("has_legacy_decision");
-
-                    b.Property<string>("Items")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("items");
-
-                    b.Property<string>("Key")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("key");
-
-                    b.Property<string>("SentDecision")
-                        .HasColumnType("text")
-                        .HasColumnName("sent_decision");
-
-                    b.Property<Guid>("SetId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("set_id");
-
-                    b.Property<DateTimeOffset?>("ShownAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("shown_at");
-
-                    b.Property<int?>("ShownPlace")
-                        .HasColumnType("integer")
-                        .HasColumnName("shown_place");
-
-                    b.Property<bool>("ShowsBoard")
-                        .HasColumnType("boolean")
-                        .HasColumnName("shows_board");
-
-                    b.Property<bool>("ShowsWidget")
-                        .HasColumnType("boolean")
-                        .HasColumnName("shows_widget");
-
-                    b.Property<DateTimeOffset?>("StartedAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("started_at");
-
-                    b.Property<int>("Version")
-                        .HasColumnType("integer")
-                        .HasColumnName("version");
-
-                    b.HasKey("Id")
-                        .HasName("pk_live_interviews");
-
-                    b.HasIndex("CandidateId")
-                        .HasDatabaseName("ix_live_interviews_candidate_id");
-
-                    b.HasIndex("Key")
-                        .IsUnique()
-                        .HasDatabaseName("ix_live_interviews_key");
-
-                    b.HasIndex("SetId")
-                        .HasDatabaseName("ix_live_interviews_set_id");
-
-                    b.ToTable("live_interviews");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.MarkerRow", b =>
-                {
-                    b.Property<Guid>("AssessmentId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("assessment_id");
-
-                    b.Property<Guid>("MemberId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("member_id");
-
-                    b.Property<bool>("Marks")
-                        .HasColumnType("boolean")
-                        .HasColumnName("marks");
-
-                    b.HasKey("AssessmentId", "MemberId")
-                        .HasName("pk_markers");
-
-                    b.ToTable("markers");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.MatchRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<DateTimeOffset>("AnswerBy")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("answer_by");
-
-                    b.Property<string>("CallKey")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("call_key");
-
-                    b.Property<DateTimeOffset?>("EndedAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("ended_at");
-
-                    b.Property<bool>("HasBegun")
-                        .HasColumnType("boolean")
-                        .HasColumnName("has_begun");
-
-                    b.Property<string>("Kind")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("kind");
-
-                    b.Property<string>("Link")
-                        .HasColumnType("text")
-                        .HasColumnName("link");
-
-                    b.Property<int>("Minutes")
-                        .HasColumnType("integer")
-                        .HasColumnName("minutes");
-
-                    b.Property<int>("Moves")
-                        .HasColumnType("integer")
-                        .HasColumnName("moves");
-
-                    b.Property<int>("Rounds")
-                        .HasColumnType("integer")
-                        .HasColumnName("rounds");
-
-                    b.Property<DateTimeOffset>("StartsAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("starts_at");
-
-                    b.Property<string>("State")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("state");
-
-                    b.Property<DateTimeOffset?>("WaitsSince")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("waits_since");
-
-                    b.HasKey("Id")
-                        .HasName("pk_matches");
-
-                    b.HasIndex("State", "EndedAt")
-                        .HasDatabaseName("ix_matches_state_ended_at");
-
-                    b.ToTable("matches");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.MatchSeatRow", b =>
-                {
-                    b.Property<Guid>("MatchId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("match_id");
-
-                    b.Property<Guid>("UserId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("user_id");
-
-                    b.Property<DateTimeOffset?>("ArrivedAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("arrived_at");
-
-                    b.Property<bool>("AsksFirst")
-                        .HasColumnType("boolean")
-                        .HasColumnName("asks_first");
-
-                    b.Property<string>("Excuse")
-                        .HasColumnType("text")
-                        .HasColumnName("excuse");
-
-                    b.Property<string>("Feedback")
-                        .HasColumnType("text")
-                        .HasColumnName("feedback");
-
-                    b.Property<DateTimeOffset?>("FeedbackDueAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("feedback_due_at");
-
-                    b.Property<DateTimeOffset?>("FeedbackShownAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("feedback_shown_at");
-
-                    b.Property<bool>("HasAgreed")
-                        .HasColumnType("boolean")
-                        .HasColumnName("has_agreed");
-
-                    b.Property<bool>("HasEnded")
-                        .HasColumnType("boolean")
-                        .HasColumnName("has_ended");
-
-                    b.Property<bool>("HasSentFeedback")
-                        .HasColumnType("boolean")
-                        .HasColumnName("has_sent_feedback");
-
-                    b.Property<bool?>("IsKept")
-                        .HasColumnType("boolean")
-                        .HasColumnName("is_kept");
-
-                    b.Property<bool>("IsNeverAgain")
-                        .HasColumnType("boolean")
-                        .HasColumnName("is_never_again");
-
-                    b.Property<bool>("IsReminded")
-                        .HasColumnType("boolean")
-                        .HasColumnName("is_reminded");
-
-                    b.Property<bool>("IsReportUnread")
-                        .HasColumnType("boolean")
-                        .HasColumnName("is_report_unread");
-
-                    b.Property<bool>("IsUnaware")
-                        .HasColumnType("boolean")
-                        .HasColumnName("is_unaware");
-
-                    b.Property<string>("Level")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("level");
-
-                    b.Property<string>("Mock")
-                        .HasColumnType("text")
-                        .HasColumnName("mock");
-
-                    b.Property<bool>("MustConfirm")
-                        .HasColumnType("boolean")
-                        .HasColumnName("must_confirm");
-
-                    b.Property<string>("News")
-                        .HasColumnType("text")
-                        .HasColumnName("news");
-
-                    b.Property<string>("Note")
-                        .HasColumnType("text")
-                        .HasColumnName("note");
-
-                    b.Property<bool>("OwesInterview")
-                        .HasColumnType("boolean")
-                        .HasColumnName("owes_interview");
-
-                    b.Property<DateTimeOffset?>("RemindAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("remind_at");
-
-                    b.Property<string>("Report")
-                        .HasColumnType("text")
-                        .HasColumnName("report");
-
-                    b.Property<string>("ReportText")
-                        .HasColumnType("text")
-                        .HasColumnName("report_text");
-
-                    b.Property<Guid?>("RoundId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("round_id");
-
-                    b.Property<DateTimeOffset?>("SeenAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("seen_at");
-
-                    b.Property<bool>("WasLooking")
-                        .HasColumnType("boolean")
-                        .HasColumnName("was_looking");
-
-                    b.HasKey("MatchId", "UserId")
-                        .HasName("pk_match_seats");
-
-                    b.HasIndex("FeedbackDueAt")
-                        .HasDatabaseName("ix_match_seats_feedback_due_at")
-                        .HasFilter("feedback_due_at IS NOT NULL");
-
-                    b.HasIndex("IsReportUnread")
-                        .HasDatabaseName("ix_match_seats_is_report_unread")
-                        .HasFilter("is_report_unread");
-
-                    b.HasIndex("News")
-                        .HasDatabaseName("ix_match_seats_news")
-                        .HasFilter("news IS NOT NULL");
-
-                    b.HasIndex("UserId")
-                        .HasDatabaseName("ix_match_seats_user_id");
-
-                    b.ToTable("match_seats");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.MemberInvitationRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<DateTimeOffset>("ExpiresAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("expires_at");
-
-                    b.Property<string>("KeyHash")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("key_hash");
-
-                    b.Property<Guid>("OrganizationId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("organization_id");
-
-                    b.Property<string>("Role")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("role");
-
-                    b.HasKey("Id")
-                        .HasName("pk_member_invitations");
-
-                    b.HasIndex("KeyHash")
-                        .IsUnique()
-                        .HasDatabaseName("ix_member_invitations_key_hash");
-
-                    b.HasIndex("OrganizationId")
-                        .HasDatabaseName("ix_member_invitations_organization_id");
-
-                    b.ToTable("member_invitations");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.MemberRow", b =>
-                {
-                    b.Property<Guid>("OrganizationId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("organization_id");
-
-                    b.Property<Guid>("UserId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("user_id");
-
-                    b.Property<string>("Assessments")
-                        .HasColumnType("text")
-                        .HasColumnName("assessments");
-
-                    b.Property<DateTimeOffset>("JoinedAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("joined_at");
-
-                    b.Property<string>("Role")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("role");
-
-                    b.Property<DateTimeOffset?>("ToldAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("told_at");
-
-                    b.Property<int?>("Wanted")
-                        .HasColumnType("integer")
-                        .HasColumnName("wanted");
-
-                    b.HasKey("OrganizationId", "UserId")
-                        .HasName("pk_members");
-
-                    b.HasIndex("UserId")
-                        .HasDatabaseName("ix_members_user_id");
-
-                    b.ToTable("members");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.MockEventRow", b =>
-                {
-                    b.Property<Guid>("SessionId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("session_id");
-
-                    b.Property<int>("Number")
-                        .HasColumnType("integer")
-                        .HasColumnName("number");
-
-                    b.Property<DateTimeOffset>("At")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("at");
-
-                    b.Property<string>("By")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("by");
-
-                    b.Property<string>("Kind")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("kind");
-
-                    b.Property<string>("Text")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("text");
-
-                    b.HasKey("SessionId", "Number")
-                        .HasName("pk_mock_events");
-
-                    b.ToTable("mock_events", (string)null);
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.MockPaperRow", b =>
-                {
-                    b.Property<Guid>("SessionId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("session_id");
-
-                    b.Property<string>("Paper")
-                        .HasColumnType("text")
-                        .HasColumnName("paper");
-
-                    b.Property<string>("LateText")
-                        .HasColumnType("text")
-                        .HasColumnName("late_text");
-
-                    b.Property<int>("Number")
-                        .HasColumnType("integer")
-                        .HasColumnName("number");
-
-                    b.Property<string>("Text")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("text");
-
-                    b.HasKey("SessionId", "Paper")
-                        .HasName("pk_mock_papers");
-
-                    b.ToTable("mock_papers", (string)null);
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.MockSessionRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<Guid?>("CandidateId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("candidate_id");
-
-                    b.Property<string>("ContentHash")
-                        .HasColumnType("text")
-                        .HasColumnName("content_hash");
-
-                    b.Property<DateTimeOffset>("CreatedAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("created_at");
-
-                    b.Property<string>("FrozenReport")
-                        .HasColumnType("text")
-                        .HasColumnName("frozen_report");
-
-                    b.Property<Guid?>("InterviewerId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("interviewer_id");
-
-                    b.Property<string>("InviteKey")
-                        .HasColumnType("text")
-                        .HasColumnName("invite_key");
-
-                    b.Property<bool>("IsAssessed")
-                        .HasColumnType("boolean")
-                        .HasColumnName("is_assessed");
-
-                    b.Property<int>("LastChange")
-                        .HasColumnType("integer")
-                        .HasColumnName("last_change");
-
-                    b.Property<string>("Level")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("level");
-
-                    b.Property<Guid?>("MatchId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("match_id");
-
-                    b.Property<int>("Minutes")
-                        .HasColumnType("integer")
-                        .HasColumnName("minutes");
-
-                    b.Property<string>("Mock")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("mock");
-
-                    b.Property<DateTimeOffset?>("ScheduledFor")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("scheduled_for");
-
-                    b.Property<string>("ShareKey")
-                        .HasColumnType("text")
-                        .HasColumnName("share_key");
-
-                    b.HasKey("Id")
-                        .HasName("pk_mock_sessions");
-
-                    b.HasIndex("InviteKey")
-                        .IsUnique()
-                        .HasDatabaseName("ix_mock_sessions_invite_key");
-
-                    b.HasIndex("ShareKey")
-                        .IsUnique()
-                        .HasDatabaseName("ix_mock_sessions_share_key");
-
-                    b.HasIndex("CandidateId", "Id")
-                        .HasDatabaseName("ix_mock_sessions_candidate_id_id");
-
-                    b.HasIndex("InterviewerId", "Id")
-                        .HasDatabaseName("ix_mock_sessions_interviewer_id_id");
-
-                    b.ToTable("mock_sessions", (string)null);
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.MockVersionRow", b =>
-                {
-                    b.Property<Guid>("SessionId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("session_id");
-
-                    b.Property<string>("Paper")
-                        .HasColumnType("text")
-                        .HasColumnName("paper");
-
-                    b.Property<int>("Number")
-                        .HasColumnType("integer")
-                        .HasColumnName("number");
-
-                    b.Property<string>("Text")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("text");
-
-                    b.Property<DateTimeOffset>("Until")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("until");
-
-                    b.HasKey("SessionId", "Paper", "Number")
-                        .HasName("pk_mock_versions");
-
-                    b.ToTable("mock_versions", (string)null);
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.NodeRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<string>("Figures")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("figures");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("name");
-
-                    b.Property<DateTimeOffset>("SeenAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("seen_at");
-
-                    b.Property<bool>("TracksAnswerRevisions")
-                        .HasColumnType("boolean")
-                        .HasColumnName("tracks_answer_revisions");
-
-                    b.Property<bool>("TracksLearnerRevisions")
-                        .HasColumnType("boolean")
-                        .HasColumnName("tracks_learner_revisions");
-
-                    b.HasKey("Id")
-                        .HasName("pk_nodes");
-
-                    b.ToTable("nodes");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.NoticeRow", b =>
-                {
-                    b.Property<Guid>("OrganizationId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("organization_id");
-
-                    b.Property<Guid>("UserId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("user_id");
-
-                    b.Property<Guid>("Id")
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<DateTimeOffset>("DueAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("due_at");
-
-                    b.Property<int>("Kind")
-                        .HasColumnType("integer")
-                        .HasColumnName("kind");
-
-                    b.Property<Guid>("Subject")
-                        .HasColumnType("uuid")
-                        .HasColumnName("subject");
-
-                    b.HasKey("OrganizationId", "UserId", "Id")
-                        .HasName("pk_notices");
-
-                    b.HasIndex("DueAt")
-                        .HasDatabaseName("ix_notices_due_at");
-
-                    b.ToTable("notices");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.OrganizationRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<DateTimeOffset>("CreatedAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("created_at");
-
-                    b.Property<bool>("LacksReservedQuestions")
-                        .HasColumnType("boolean")
-                        .HasColumnName("lacks_reserved_questions");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("name");
-
-                    b.Property<bool>("ReviewsSets")
-                        .HasColumnType("boolean")
-                        .HasColumnName("reviews_sets");
-
-                    b.Property<bool>("SkipsQuestionApproval")
-                        .HasColumnType("boolean")
-                        .HasColumnName("skips_question_approval");
-
-                    b.HasKey("Id")
-                        .HasName("pk_organizations");
-
-                    b.ToTable("organizations");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.OwnPictureRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<byte[]>("Bytes")
-                        .IsRequired()
-                        .HasColumnType("bytea")
-                        .HasColumnName("bytes");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("name");
-
-                    b.Property<Guid>("OwnerId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("owner_id");
-
-                    b.Property<string>("OwnerKind")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("owner_kind");
-
-                    b.HasKey("Id")
-                        .HasName("pk_own_pictures");
-
-                    b.HasIndex("OwnerId", "Name")
-                        .HasDatabaseName("ix_own_pictures_owner_id_name");
-
-                    b.ToTable("own_pictures");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.OwnQuestionRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<DateTimeOffset>("ChangedAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("changed_at");
-
-                    b.Property<string>("ContentHash")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("content_hash");
-
-                    b.Property<string>("IncompleteSource")
-                        .HasColumnType("text")
-                        .HasColumnName("incomplete_source");
-
-                    b.Property<string>("OptionIds")
-                        .HasColumnType("text")
-                        .HasColumnName("option_ids");
-
-                    b.Property<Guid>("OwnerId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("owner_id");
-
-                    b.Property<string>("OwnerKind")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("owner_kind");
-
-                    b.Property<string>("Source")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("source");
-
-                    b.Property<string>("State")
-                        .HasColumnType("text")
-                        .HasColumnName("state");
-
-                    b.HasKey("Id")
-                        .HasName("pk_own_questions");
-
-                    b.HasIndex("OwnerId", "Id")
-                        .HasDatabaseName("ix_own_questions_owner_id_id");
-
-                    b.ToTable("own_questions");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.PanelMemberRow", b =>
-                {
-                    b.Property<Guid>("InterviewId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("interview_id");
-
-                    b.Property<Guid>("MemberId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("member_id");
-
-                    b.Property<DateTimeOffset>("AddedAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("added_at");
-
-                    b.HasKey("InterviewId", "MemberId")
-                        .HasName("pk_panel_members");
-
-                    b.HasIndex("MemberId")
-                        .HasDatabaseName("ix_panel_members_member_id");
-
-                    b.ToTable("panel_members");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.PartnerRow", b =>
-                {
-                    b.Property<Guid>("UserId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("user_id");
-
-                    b.Property<DateTimeOffset>("ActiveUntil")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("active_until");
-
-                    b.Property<DateTimeOffset>("AskedAroundAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("asked_around_at");
-
-                    b.Property<DateTimeOffset>("AskedAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("asked_at");
-
-                    b.Property<string>("CalendarKey")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("calendar_key");
-
-                    b.Property<string>("Hours")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("hours");
-
-                    b.Property<DateTimeOffset>("InLineSince")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("in_line_since");
-
-                    b.Property<DateTimeOffset>("InLineUntil")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("in_line_until");
-
-                    b.Property<bool>("IsAdult")
-                        .HasColumnType("boolean")
-                        .HasColumnName("is_adult");
-
-                    b.Property<bool>("IsLooking")
-                        .HasColumnType("boolean")
-                        .HasColumnName("is_looking");
-
-                    b.Property<int>("Languages")
-                        .HasColumnType("integer")
-                        .HasColumnName("languages");
-
-                    b.Property<string>("Level")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("level");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("name");
-
-                    b.Property<bool>("TakesQuestions")
-                        .HasColumnType("boolean")
-                        .HasColumnName("takes_questions");
-
-                    b.Property<string>("TimeZone")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("time_zone");
-
-                    b.Property<string>("Turns")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("turns");
-
-                    b.Property<DateTimeOffset?>("WaitsSince")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("waits_since");
-
-                    b.Property<string>("Wish")
-                        .HasColumnType("text")
-                        .HasColumnName("wish");
-
-                    b.HasKey("UserId")
-                        .HasName("pk_partners");
-
-                    b.HasIndex("ActiveUntil")
-                        .HasDatabaseName("ix_partners_active_until");
-
-                    b.HasIndex("CalendarKey")
-                        .IsUnique()
-                        .HasDatabaseName("ix_partners_calendar_key");
-
-                    b.HasIndex("InLineUntil")
-                        .HasDatabaseName("ix_partners_in_line_until");
-
-                    b.ToTable("partners");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.ProblemReportRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<DateTimeOffset>("At")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("at");
-
-                    b.Property<DateTimeOffset?>("ClosedAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("closed_at");
-
-                    b.Property<string>("Item")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("item");
-
-                    b.Property<string>("Kind")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("kind");
-
-                    b.Property<string>("Text")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("text");
-
-                    b.HasKey("Id")
-                        .HasName("pk_problem_reports");
-
-                    b.HasIndex("ClosedAt", "Item", "At")
-                        .HasDatabaseName("ix_problem_reports_closed_at_item_at");
-
-                    b.ToTable("problem_reports");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.QuestionRatingRow", b =>
-                {
-                    b.Property<string>("QuestionId")
-                        .HasColumnType("text")
-                        .HasColumnName("question_id");
-
-                    b.Property<double>("Deviation")
-                        .HasColumnType("double precision")
-                        .HasColumnName("deviation");
-
-                    b.Property<double>("Value")
-                        .HasColumnType("double precision")
-                        .HasColumnName("value");
-
-                    b.Property<double>("Volatility")
-                        .HasColumnType("double precision")
-                        .HasColumnName("volatility");
-
-                    b.HasKey("QuestionId")
-                        .HasName("pk_question_ratings");
-
-                    b.ToTable("question_ratings");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.QuestionSetRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<string>("AdvanceMessage")
-                        .HasColumnType("text")
-                        .HasColumnName("advance_message");
-
-                    b.Property<DateTimeOffset>("ChangedAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("changed_at");
-
-                    b.Property<Guid?>("ChangedBy")
-                        .HasColumnType("uuid")
-                        .HasColumnName("changed_by");
-
-                    b.Property<string>("DeclineMessage")
-                        .HasColumnType("text")
-                        .HasColumnName("decline_message");
-
-                    b.Property<string>("Draft")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("draft");
-
-                    b.Property<bool>("IsArchived")
-                        .HasColumnType("boolean")
-                        .HasColumnName("is_archived");
-
-                    b.Property<bool>("IsInReview")
-                        .HasColumnType("boolean")
-                        .HasColumnName("is_in_review");
-
-                    b.Property<Guid>("OrganizationId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("organization_id");
-
-                    b.Property<string>("RequestedUpdate")
-                        .HasColumnType("text")
-                        .HasColumnName("requested_update");
-
-                    b.Property<string>("Title")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("title");
-
-                    b.HasKey("Id")
-                        .HasName("pk_question_sets");
-
-                    b.HasIndex("OrganizationId", "Id")
-                        .HasDatabaseName("ix_question_sets_organization_id_id");
-
-                    b.ToTable("question_sets");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.ReportLinkRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<Guid>("AssessmentId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("assessment_id");
-
-                    b.Property<DateTimeOffset>("ExpiresAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("expires_at");
-
-                    b.Property<string>("KeyHash")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("key_hash");
-
-                    b.HasKey("Id")
-                        .HasName("pk_report_links");
-
-                    b.HasIndex("AssessmentId")
-                        .HasDatabaseName("ix_report_links_assessment_id");
-
-                    b.HasIndex("KeyHash")
-                        .IsUnique()
-                        .HasDatabaseName("ix_report_links_key_hash");
-
-                    b.ToTable("report_links");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.ReviewRow", b =>
-                {
-                    b.Property<Guid>("CandidateId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("candidate_id");
-
-                    b.Property<Guid>("ReviewerId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("reviewer_id");
-
-                    b.Property<DateTimeOffset>("At")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("at");
-
-                    b.Property<string>("Comment")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("comment");
-
-                    b.Property<string>("Marks")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("marks");
-
-                    b.HasKey("CandidateId", "ReviewerId")
-                        .HasName("pk_reviews");
-
-                    b.HasIndex("At")
-                        .HasDatabaseName("ix_reviews_at");
-
-                    b.ToTable("reviews");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.ScorecardRow", b =>
-                {
-                    b.Property<Guid>("InterviewId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("interview_id");
-
-                    b.Property<Guid>("MemberId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("member_id");
-
-                    b.Property<DateTimeOffset?>("AmendedAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("amended_at");
-
-                    b.Property<int>("AmendmentCount")
-                        .HasColumnType("integer")
-                        .HasColumnName("amendment_count");
-
-                    b.Property<DateTimeOffset>("At")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("at");
-
-                    b.Property<string>("Content")
-                        .HasColumnType("text")
-                        .HasColumnName("content");
-
-                    b.Property<int?>("FirstRecommendation")
-                        .HasColumnType("integer")
-                        .HasColumnName("first_recommendation");
-
-                    b.HasKey("InterviewId", "MemberId")
-                        .HasName("pk_scorecards");
-
-                    b.ToTable("scorecards");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.SessionItemRow", b =>
-                {
-                    b.Property<Guid>("SessionId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("session_id");
-
-                    b.Property<int>("Place")
-                        .HasColumnType("integer")
-                        .HasColumnName("place");
-
-                    b.Property<string>("ContentHash")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("content_hash");
-
-                    b.Property<string>("Draft")
-                        .HasColumnType("text")
-                        .HasColumnName("draft");
-
-                    b.Property<int?>("DraftLateSeconds")
-                        .HasColumnType("integer")
-                        .HasColumnName("draft_late_seconds");
-
-                    b.Property<int>("DraftNumber")
-                        .HasColumnType("integer")
-                        .HasColumnName("draft_number");
-
-                    b.Property<string>("FailedCode")
-                        .HasColumnType("text")
-                        .HasColumnName("failed_code");
-
-                    b.Property<int>("Hints")
-                        .HasColumnType("integer")
-                        .HasColumnName("hints");
-
-                    b.Property<bool>("IsFlagged")
-                        .HasColumnType("boolean")
-                        .HasColumnName("is_flagged");
-
-                    b.Property<bool>("IsShown")
-                        .HasColumnType("boolean")
-                        .HasColumnName("is_shown");
-
-                    b.Property<string>("PassingCode")
-                        .HasColumnType("text")
-                        .HasColumnName("passing_code");
-
-                    b.Property<string>("QuestionId")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("question_id");
-
-                    b.Property<string>("Reason")
-                        .HasColumnType("text")
-                        .HasColumnName("reason");
-
-                    b.Property<string>("Section")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("section");
-
-                    b.Property<string>("SectionTitle")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("section_title");
-
-                    b.Property<long>("Seed")
-                        .HasColumnType("bigint")
-                        .HasColumnName("seed");
-
-                    b.Property<int?>("SetRow")
-                        .HasColumnType("integer")
-                        .HasColumnName("set_row");
-
-                    b.HasKey("SessionId", "Place")
-                        .HasName("pk_session_items");
-
-                    b.ToTable("session_items");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.SessionRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<bool>("AsksCertainty")
-                        .HasColumnType("boolean")
-                        .HasColumnName("asks_certainty");
-
-                    b.Property<string>("CompensatedOutages")
-                        .HasColumnType("text")
-                        .HasColumnName("compensated_outages");
-
-                    b.Property<DateTimeOffset?>("Deadline")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("deadline");
-
-                    b.Property<DateTimeOffset?>("FinishedAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("finished_at");
-
-                    b.Property<string>("Mode")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("mode");
-
-                    b.Property<int>("PausedSeconds")
-                        .HasColumnType("integer")
-                        .HasColumnName("paused_seconds");
-
-                    b.Property<int>("Position")
-                        .HasColumnType("integer")
-                        .HasColumnName("position");
-
-                    b.Property<string>("Quiz")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("quiz");
-
-                    b.Property<DateTimeOffset>("StartedAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("started_at");
-
-                    b.Property<string>("Title")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("title");
-
-                    b.Property<Guid>("UserId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("user_id");
-
-                    b.Property<string>("Wishes")
-                        .HasColumnType("text")
-                        .HasColumnName("wishes");
-
-                    b.HasKey("Id")
-                        .HasName("pk_sessions");
-
-                    b.HasIndex("UserId", "FinishedAt")
-                        .HasDatabaseName("ix_sessions_user_id_finished_at");
-
-                    b.HasIndex("UserId", "Mode")
-                        .HasDatabaseName("ix_sessions_user_id_mode");
-
-                    b.HasIndex("Quiz", "FinishedAt", "Deadline")
-                        .HasDatabaseName("ix_sessions_quiz_finished_at_deadline")
-                        .HasFilter("deadline IS NOT NULL");
-
-                    b.HasIndex("Quiz", "StartedAt", "Deadline")
-                        .HasDatabaseName("ix_sessions_quiz_started_at_deadline")
-                        .HasFilter("deadline IS NOT NULL");
-
-                    b.HasIndex("Quiz", "UserId", "StartedAt")
-                        .HasDatabaseName("ix_sessions_quiz_user_id_started_at");
-
-                    b.HasIndex("UserId", "StartedAt", "Id")
-                        .HasDatabaseName("ix_sessions_user_id_started_at_id");
-
-                    b.ToTable("sessions");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.SetVersionRow", b =>
-                {
-                    b.Property<Guid>("SetId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("set_id");
-
-                    b.Property<int>("Number")
-                        .HasColumnType("integer")
-                        .HasColumnName("number");
-
-                    b.Property<string>("Frozen")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("frozen");
-
-                    b.Property<DateTimeOffset>("PublishedAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("published_at");
-
-                    b.HasKey("SetId", "Number")
-                        .HasName("pk_set_versions");
-
-                    b.ToTable("set_versions");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.SettingsRow", b =>
-                {
-                    b.Property<Guid>("UserId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("user_id");
-
-                    b.Property<DateTimeOffset>("RemindedAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("reminded_at");
-
-                    b.Property<string>("Zones")
-                        .HasColumnType("text")
-                        .HasColumnName("zones");
-
-                    b.ComplexProperty(typeof(Dictionary<string, object>), "Settings", "Interview.Data.Model.SettingsRow.Settings#LearnerSettings", b1 =>
-                        {
-                            b1.IsRequired();
-
-                            b1.Property<bool>("AsksCertainty")
-                                .HasColumnType("boolean")
-                                .HasColumnName("asks_certainty");
-
-                            b1.Property<int>("DailyQuestions")
-                                .HasColumnType("integer")
-                                .HasColumnName("daily_questions");
-
-                            b1.Property<double>("DesiredRetention")
-                                .HasColumnType("double precision")
-                                .HasColumnName("desired_retention");
-
-                            b1.Property<bool>("EmailsReviews")
-                                .HasColumnType("boolean")
-                                .HasColumnName("emails_reviews");
-
-                            b1.Property<bool>("IgnoresSingleKeys")
-                                .HasColumnType("boolean")
-                                .HasColumnName("ignores_single_keys");
-
-                            b1.Property<DateOnly?>("InterviewOn")
-                                .HasColumnType("date")
-                                .HasColumnName("interview_on");
-
-                            b1.Property<string>("Level")
-                                .HasColumnType("text")
-                                .HasColumnName("level");
-
-                            b1.Property<string>("Motion")
-                                .IsRequired()
-                                .HasColumnType("text")
-                                .HasColumnName("motion");
-
-                            b1.Property<string>("Theme")
-                                .IsRequired()
-                                .HasColumnType("text")
-                                .HasColumnName("theme");
-
-                            b1.Property<string>("TimeZone")
-                                .HasColumnType("text")
-                                .HasColumnName("time_zone");
-                        });
-
-                    b.HasKey("UserId")
-                        .HasName("pk_settings");
-
-                    b.HasIndex("RemindedAt")
-                        .HasDatabaseName("ix_settings_reminded_at")
-                        .HasFilter("emails_reviews");
-
-                    b.ToTable("settings");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.ShortInterviewRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<string>("Answers")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("answers");
-
-                    b.Property<DateTimeOffset>("ChangedAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("changed_at");
-
-                    b.Property<string>("Curveball")
-                        .HasColumnType("text")
-                        .HasColumnName("curveball");
-
-                    b.Property<DateOnly?>("FinishedOn")
-                        .HasColumnType("date")
-                        .HasColumnName("finished_on");
-
-                    b.Property<int>("Number")
-                        .HasColumnType("integer")
-                        .HasColumnName("number");
-
-                    b.Property<string>("Topic")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("topic");
-
-                    b.Property<Guid>("UserId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("user_id");
-
-                    b.Property<int>("Version")
-                        .HasColumnType("integer")
-                        .HasColumnName("version");
-
-                    b.HasKey("Id")
-                        .HasName("pk_short_interviews");
-
-                    b.HasIndex("UserId", "Topic", "Number")
-                        .HasDatabaseName("ix_short_interviews_user_id_topic_number");
-
-                    b.ToTable("short_interviews");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.SignInRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<Guid>("AccountId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("account_id");
-
-                    b.Property<DateTimeOffset>("At")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("at");
-
-                    b.Property<string>("Browser")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("browser");
-
-                    b.Property<string>("Domain")
-                        .HasColumnType("text")
-                        .HasColumnName("domain");
-
-                    b.Property<string>("Provider")
-                        .HasColumnType("text")
-                        .HasColumnName("provider");
-
-                    b.Property<DateTimeOffset>("SeenAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("seen_at");
-
-                    b.Property<string>("Stamp")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("stamp");
-
-                    b.HasKey("Id")
-                        .HasName("pk_sign_ins");
-
-                    b.HasIndex("AccountId")
-                        .HasDatabaseName("ix_sign_ins_account_id");
-
-                    b.ToTable("sign_ins");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.StudyPlanRow", b =>
-                {
-                    b.Property<Guid>("UserId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("user_id");
-
-                    b.Property<string>("CalendarKey")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("calendar_key");
-
-                    b.Property<DateOnly>("First")
-                        .HasColumnType("date")
-                        .HasColumnName("first");
-
-                    b.Property<Guid>("Id")
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<bool>("IsStopped")
-                        .HasColumnType("boolean")
-                        .HasColumnName("is_stopped");
-
-                    b.Property<int?>("Minutes")
-                        .HasColumnType("integer")
-                        .HasColumnName("minutes");
-
-                    b.Property<string>("Plan")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("plan");
-
-                    b.Property<DateTimeOffset>("StartedAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("started_at");
-
-                    b.Property<string>("Ticks")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("ticks");
-
-                    b.Property<string>("TimeZone")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("time_zone");
-
-                    b.Property<DateOnly?>("Until")
-                        .HasColumnType("date")
-                        .HasColumnName("until");
-
-                    b.Property<int>("Week")
-                        .HasColumnType("integer")
-                        .HasColumnName("week");
-
-                    b.HasKey("UserId")
-                        .HasName("pk_study_plans");
-
-                    b.HasIndex("CalendarKey")
-                        .IsUnique()
-                        .HasDatabaseName("ix_study_plans_calendar_key");
-
-                    b.ToTable("study_plans", (string)null);
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.UserActRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<string>("Act")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("act");
-
-                    b.Property<DateTimeOffset>("At")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("at");
-
-                    b.Property<Guid?>("By")
-                        .HasColumnType("uuid")
-                        .HasColumnName("by");
-
-                    b.Property<Guid>("Subject")
-                        .HasColumnType("uuid")
-                        .HasColumnName("subject");
-
-                    b.HasKey("Id")
-                        .HasName("pk_user_acts");
-
-                    b.HasIndex("Subject", "Id")
-                        .HasDatabaseName("ix_user_acts_subject_id");
-
-                    b.ToTable("user_acts");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.UserRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<Guid?>("AnswerRevision")
-                        .HasColumnType("uuid")
-                        .HasColumnName("answer_revision");
-
-                    b.Property<DateTimeOffset>("CreatedAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("created_at");
-
-                    b.Property<Guid?>("Revision")
-                        .HasColumnType("uuid")
-                        .HasColumnName("revision");
-
-                    b.HasKey("Id")
-                        .HasName("pk_users");
-
-                    b.ToTable("users");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.WebhookRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<string>("Address")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("address");
-
-                    b.Property<DateTimeOffset>("CreatedAt")
-                        .HasColumnType("timestamp with time zone")
-                        .HasColumnName("created_at");
-
-                    b.Property<Guid>("OrganizationId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("organization_id");
-
-                    b.Property<string>("Secret")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("secret");
-
-                    b.Property<string>("Tracker")
-                        .HasColumnType("text")
-                        .HasColumnName("tracker");
-
-                    b.HasKey("Id")
-                        .HasName("pk_webhooks");
-
-                    b.HasIndex("OrganizationId")
-                        .HasDatabaseName("ix_webhooks_organization_id");
-
-                    b.ToTable("webhooks");
-                });
-
-            modelBuilder.Entity("Microsoft.AspNetCore.DataProtection.EntityFrameworkCore.DataProtectionKey", b =>
-                {
-                    b.Property<int>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("integer")
-                        .HasColumnName("id");
-
-                    NpgsqlPropertyBuilderExtensions.UseIdentityByDefaultColumn(b.Property<int>("Id"));
-
-                    b.Property<string>("FriendlyName")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("name");
-
-                    b.Property<string>("Xml")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("xml");
-
-                    b.HasKey("Id")
-                        .HasName("pk_data_protection_keys");
-
-                    b.ToTable("data_protection_keys");
-                });
-
-            modelBuilder.Entity("Microsoft.AspNetCore.Identity.IdentityUserLogin<System.Guid>", b =>
-                {
-                    b.Property<string>("LoginProvider")
-                        .HasColumnType("text")
-                        .HasColumnName("login_provider");
-
-                    b.Property<string>("ProviderKey")
-                        .HasColumnType("text")
-                        .HasColumnName("provider_key");
-
-                    b.Property<string>("ProviderDisplayName")
-                        .HasColumnType("text")
-                        .HasColumnName("provider_display_name");
-
-                    b.Property<Guid>("UserId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("user_id");
-
-                    b.HasKey("LoginProvider", "ProviderKey")
-                        .HasName("pk_account_logins");
-
-                    b.HasIndex("UserId")
-                        .HasDatabaseName("ix_account_logins_user_id");
-
-                    b.ToTable("account_logins", (string)null);
-                });
-
-            modelBuilder.Entity("Microsoft.AspNetCore.Identity.IdentityUserPasskey<System.Guid>", b =>
-                {
-                    b.Property<byte[]>("CredentialId")
-                        .HasColumnType("bytea")
-                        .HasColumnName("credential_id");
-
-                    b.Property<Guid>("UserId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("user_id");
-
-                    b.HasKey("CredentialId")
-                        .HasName("pk_account_passkeys");
-
-                    b.HasIndex("UserId")
-                        .HasDatabaseName("ix_account_passkeys_user_id");
-
-                    b.ToTable("account_passkeys", (string)null);
-                });
-
-            modelBuilder.Entity("Microsoft.AspNetCore.Identity.IdentityUserToken<System.Guid>", b =>
-                {
-                    b.Property<Guid>("UserId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("user_id");
-
-                    b.Property<string>("LoginProvider")
-                        .HasColumnType("text")
-                        .HasColumnName("login_provider");
-
-                    b.Property<string>("Name")
-                        .HasColumnType("text")
-                        .HasColumnName("name");
-
-                    b.Property<string>("Value")
-                        .HasColumnType("text")
-                        .HasColumnName("value");
-
-                    b.HasKey("UserId", "LoginProvider", "Name")
-                        .HasName("pk_account_tokens");
-
-                    b.ToTable("account_tokens", (string)null);
-                });
-
-            modelBuilder.Entity("Interview.Data.Accounts.Account", b =>
-                {
-                    b.HasOne("Interview.Data.Model.UserRow", null)
-                        .WithOne()
-                        .HasForeignKey("Interview.Data.Accounts.Account", "Id")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .IsRequired()
-                        .HasConstraintName("fk_accounts_users_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.ApiAnswerRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.OrganizationRow", null)
-                        .WithMany()
-                        .HasForeignKey("OrganizationId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_api_answers_organizations_organization_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.ApiKeyRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.OrganizationRow", null)
-                        .WithMany()
-                        .HasForeignKey("OrganizationId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_api_keys_organizations_organization_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.AssessmentRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.OrganizationRow", null)
-                        .WithMany()
-                        .HasForeignKey("OrganizationId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_assessments_organizations_organization_id");
-
-                    b.HasOne("Interview.Data.Model.SetVersionRow", null)
-                        .WithMany()
-                        .HasForeignKey("SetId", "Version")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .IsRequired()
-                        .HasConstraintName("fk_assessments_set_versions_set_id_version");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.AttemptRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.ContentRow", null)
-                        .WithMany()
-                        .HasForeignKey("ContentHash")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .IsRequired()
-                        .HasConstraintName("fk_attempts_contents_content_hash");
-
-                    b.HasOne("Interview.Data.Model.UserRow", null)
-                        .WithMany()
-                        .HasForeignKey("UserId")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .IsRequired()
-                        .HasConstraintName("fk_attempts_users_user_id");
-
-                    b.HasOne("Interview.Data.Model.SessionItemRow", null)
-                        .WithMany()
-                        .HasForeignKey("SessionId", "Place")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .HasConstraintName("fk_attempts_session_items_session_id_place");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.AuditEntryRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.OrganizationRow", null)
-                        .WithMany()
-                        .HasForeignKey("OrganizationId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_audit_entries_organizations_organization_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.CandidateInterviewRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.CandidateRow", null)
-                        .WithMany()
-                        .HasForeignKey("CandidateId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_candidate_interviews_candidates_candidate_id");
-
-                    b.HasOne("Interview.Data.Model.MockSessionRow", null)
-                        .WithMany()
-                        .HasForeignKey("SessionId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_candidate_interviews_mock_sessions_session_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.CandidateLinkRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.CandidateRow", null)
-                        .WithMany()
-                        .HasForeignKey("CandidateId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_candidate_links_candidates_candidate_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.CandidateRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.AssessmentRow", null)
-                        .WithMany()
-                        .HasForeignKey("AssessmentId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_candidates_assessments_assessment_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.CorrectionRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.AssessmentRow", null)
-                        .WithMany()
-                        .HasForeignKey("AssessmentId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_corrections_assessments_assessment_id");
-
-                    b.HasOne("Interview.Data.Model.ContentRow", null)
-                        .WithMany()
-                        .HasForeignKey("CorrectedHash")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .IsRequired()
-                        .HasConstraintName("fk_corrections_contents_corrected_hash");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.DecisionRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.CandidateRow", null)
-                        .WithMany()
-                        .HasForeignKey("CandidateId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_decisions_candidates_candidate_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.DeliveryRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.WebhookRow", null)
-                        .WithMany()
-                        .HasForeignKey("WebhookId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_deliveries_webhooks_webhook_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.DraftRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.UserRow", null)
-                        .WithMany()
-                        .HasForeignKey("UserId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_drafts_users_user_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.EmailRow", b =>
-                {
-                    b.HasOne("Interview.Data.Accounts.Account", null)
-                        .WithMany()
-                        .HasForeignKey("AccountId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .HasConstraintName("fk_emails_accounts_account_id");
-
-                    b.HasOne("Interview.Data.Model.CandidateRow", null)
-                        .WithMany()
-                        .HasForeignKey("CandidateId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .HasConstraintName("fk_emails_candidates_candidate_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.EstimateRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.AssessmentRow", null)
-                        .WithMany()
-                        .HasForeignKey("AssessmentId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_estimates_assessments_assessment_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.EvidenceRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.CandidateRow", null)
-                        .WithMany()
-                        .HasForeignKey("CandidateId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_evidence_candidates_candidate_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.GroupCountRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.AssessmentRow", null)
-                        .WithMany()
-                        .HasForeignKey("AssessmentId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_group_counts_assessments_assessment_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.InterviewBoardRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.LiveInterviewRow", null)
-                        .WithMany()
-                        .HasForeignKey("InterviewId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_interview_boards_live_interviews_interview_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.InterviewDecisionRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.LiveInterviewRow", null)
-                        .WithMany()
-                        .HasForeignKey("InterviewId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_interview_decisions_live_interviews_interview_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.ItemEventRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.OrganizationRow", null)
-                        .WithMany()
-                        .HasForeignKey("OrganizationId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_item_events_organizations_organization_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.JoinRuleRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.OrganizationRow", null)
-                        .WithMany()
-                        .HasForeignKey("OrganizationId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_join_rules_organizations_organization_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.KeptItemRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.UserRow", null)
-                        .WithMany()
-                        .HasForeignKey("UserId")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .IsRequired()
-                        .HasConstraintName("fk_kept_items_users_user_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.LiveInterviewRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.CandidateRow", null)
-                        .WithMany()
-                        .HasForeignKey("CandidateId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_live_interviews_candidates_candidate_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.MarkerRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.AssessmentRow", null)
-                        .WithMany()
-                        .HasForeignKey("AssessmentId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_markers_assessments_assessment_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.MatchSeatRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.MatchRow", "Match")
-                        .WithMany("Seats")
-                        .HasForeignKey("MatchId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_match_seats_matches_match_id");
-
-                    b.HasOne("Interview.Data.Model.UserRow", null)
-                        .WithMany()
-                        .HasForeignKey("UserId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_match_seats_users_user_id");
-
-                    b.Navigation("Match");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.MemberInvitationRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.OrganizationRow", null)
-                        .WithMany()
-                        .HasForeignKey("OrganizationId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_member_invitations_organizations_organization_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.MemberRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.OrganizationRow", null)
-                        .WithMany()
-                        .HasForeignKey("OrganizationId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_members_organizations_organization_id");
-
-                    b.HasOne("Interview.Data.Model.UserRow", null)
-                        .WithMany()
-                        .HasForeignKey("UserId")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .IsRequired()
-                        .HasConstraintName("fk_members_users_user_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.MockEventRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.MockSessionRow", null)
-                        .WithMany()
-                        .HasForeignKey("SessionId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_mock_events_mock_sessions_session_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.MockPaperRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.MockSessionRow", null)
-                        .WithMany()
-                        .HasForeignKey("SessionId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_mock_papers_mock_sessions_session_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.MockSessionRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.UserRow", null)
-                        .WithMany()
-                        .HasForeignKey("CandidateId")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .HasConstraintName("fk_mock_sessions_users_candidate_id");
-
-                    b.HasOne("Interview.Data.Model.UserRow", null)
-                        .WithMany()
-                        .HasForeignKey("InterviewerId")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .HasConstraintName("fk_mock_sessions_users_interviewer_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.MockVersionRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.MockSessionRow", null)
-                        .WithMany()
-                        .HasForeignKey("SessionId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_mock_versions_mock_sessions_session_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.NoticeRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.MemberRow", null)
-                        .WithMany()
-                        .HasForeignKey("OrganizationId", "UserId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_notices_members_organization_id_user_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.PanelMemberRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.LiveInterviewRow", null)
-                        .WithMany()
-                        .HasForeignKey("InterviewId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_panel_members_live_interviews_interview_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.PartnerRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.UserRow", null)
-                        .WithOne()
-                        .HasForeignKey("Interview.Data.Model.PartnerRow", "UserId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_partners_users_user_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.QuestionSetRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.OrganizationRow", null)
-                        .WithMany()
-                        .HasForeignKey("OrganizationId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_question_sets_organizations_organization_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.ReportLinkRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.AssessmentRow", null)
-                        .WithMany()
-                        .HasForeignKey("AssessmentId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_report_links_assessments_assessment_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.ReviewRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.CandidateRow", null)
-                        .WithMany()
-                        .HasForeignKey("CandidateId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_reviews_candidates_candidate_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.ScorecardRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.LiveInterviewRow", null)
-                        .WithMany()
-                        .HasForeignKey("InterviewId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_scorecards_live_interviews_interview_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.SessionItemRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.ContentRow", null)
-                        .WithMany()
-                        .HasForeignKey("ContentHash")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .IsRequired()
-                        .HasConstraintName("fk_session_items_contents_content_hash");
-
-                    b.HasOne("Interview.Data.Model.SessionRow", null)
-                        .WithMany()
-                        .HasForeignKey("SessionId")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .IsRequired()
-                        .HasConstraintName("fk_session_items_sessions_session_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.SessionRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.UserRow", null)
-                        .WithMany()
-                        .HasForeignKey("UserId")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .IsRequired()
-                        .HasConstraintName("fk_sessions_users_user_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.SetVersionRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.QuestionSetRow", null)
-                        .WithMany()
-                        .HasForeignKey("SetId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_set_versions_question_sets_set_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.SettingsRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.UserRow", null)
-                        .WithOne()
-                        .HasForeignKey("Interview.Data.Model.SettingsRow", "UserId")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .IsRequired()
-                        .HasConstraintName("fk_settings_users_user_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.ShortInterviewRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.UserRow", null)
-                        .WithMany()
-                        .HasForeignKey("UserId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_short_interviews_users_user_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.SignInRow", b =>
-                {
-                    b.HasOne("Interview.Data.Accounts.Account", null)
-                        .WithMany()
-                        .HasForeignKey("AccountId")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .IsRequired()
-                        .HasConstraintName("fk_sign_ins_accounts_account_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.StudyPlanRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.UserRow", null)
-                        .WithOne()
-                        .HasForeignKey("Interview.Data.Model.StudyPlanRow", "UserId")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .IsRequired()
-                        .HasConstraintName("fk_study_plans_users_user_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.WebhookRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.OrganizationRow", null)
-                        .WithMany()
-                        .HasForeignKey("OrganizationId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_webhooks_organizations_organization_id");
-                });
-
-            modelBuilder.Entity("Microsoft.AspNetCore.Identity.IdentityUserLogin<System.Guid>", b =>
-                {
-                    b.HasOne("Interview.Data.Accounts.Account", null)
-                        .WithMany()
-                        .HasForeignKey("UserId")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .IsRequired()
-                        .HasConstraintName("fk_account_logins_accounts_user_id");
-                });
-
-            modelBuilder.Entity("Microsoft.AspNetCore.Identity.IdentityUserPasskey<System.Guid>", b =>
-                {
-                    b.HasOne("Interview.Data.Accounts.Account", null)
-                        .WithMany()
-                        .HasForeignKey("UserId")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .IsRequired()
-                        .HasConstraintName("fk_account_passkeys_accounts_user_id");
-
-                    b.OwnsOne("Microsoft.AspNetCore.Identity.IdentityPasskeyData", "Data", b1 =>
-                        {
-                            b1.Property<byte[]>("IdentityUserPasskeyCredentialId");
-
-                            b1.Property<byte[]>("AttestationObject")
-                                .IsRequired();
-
-                            b1.Property<byte[]>("ClientDataJson")
-                                .IsRequired();
-
-                            b1.Property<DateTimeOffset>("CreatedAt");
-
-                            b1.Property<bool>("IsBackedUp");
-
-                            b1.Property<bool>("IsBackupEligible");
-
-                            b1.Property<bool>("IsUserVerified");
-
-                            b1.Property<string>("Name");
-
-                            b1.Property<byte[]>("PublicKey")
-                                .IsRequired();
-
-                            b1.Property<long>("SignCount");
-
-                            b1.PrimitiveCollection<string>("Transports");
-
-                            b1.HasKey("IdentityUserPasskeyCredentialId");
-
-                            b1.ToTable("account_passkeys");
-
-                            b1
-                                .ToJson("data")
-                                .HasColumnType("jsonb");
-
-                            b1.WithOwner()
-                                .HasForeignKey("IdentityUserPasskeyCredentialId");
-                        });
-
-                    b.Navigation("Data")
-                        .IsRequired();
-                });
-
-            modelBuilder.Entity("Microsoft.AspNetCore.Identity.IdentityUserToken<System.Guid>", b =>
-                {
-                    b.HasOne("Interview.Data.Accounts.Account", null)
-                        .WithMany()
-                        .HasForeignKey("UserId")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .IsRequired()
-                        .HasConstraintName("fk_account_tokens_accounts_user_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.MatchRow", b =>
-                {
-                    b.Navigation("Seats");
-                });
+        modelBuilder
+            .HasAnnotation("ProductVersion", "11.0.1")
+            .HasAnnotation("Relational:MaxIdentifierLength", 63);
+
+        NpgsqlModelBuilderExtensions.UseIdentityByDefaultColumns(modelBuilder);
+
+        modelBuilder.Entity("Interview.Data.Accounts.Account", b =>
+            {
+                b.Property<Guid>("Id")
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<int>("AccessFailedCount")
+                    .HasColumnType("integer")
+                    .HasColumnName("access_failed_count");
+
+                b.Property<DateTimeOffset?>("BlockedAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("blocked_at");
+
+                b.Property<string>("ConcurrencyStamp")
+                    .IsConcurrencyToken()
+                    .HasColumnType("text")
+                    .HasColumnName("concurrency_stamp");
+
+                b.Property<string>("Email")
+                    .HasColumnType("text")
+                    .HasColumnName("email");
+
+                b.Property<bool>("EmailConfirmed")
+                    .HasColumnType("boolean")
+                    .HasColumnName("email_confirmed");
+
+                b.Property<bool>("IsOperator")
+                    .HasColumnType("boolean")
+                    .HasColumnName("is_operator");
+
+                b.Property<bool>("LockoutEnabled")
+                    .HasColumnType("boolean")
+                    .HasColumnName("lockout_enabled");
+
+                b.Property<DateTimeOffset?>("LockoutEnd")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("lockout_end");
+
+                b.Property<string>("NormalizedEmail")
+                    .HasColumnType("text")
+                    .HasColumnName("normalized_email");
+
+                b.Property<string>("PasswordHash")
+                    .HasColumnType("text")
+                    .HasColumnName("password_hash");
+
+                b.Property<string>("SecurityStamp")
+                    .HasColumnType("text")
+                    .HasColumnName("security_stamp");
+
+                b.Property<DateTimeOffset?>("SeenAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("seen_at");
+
+                b.Property<bool>("TwoFactorEnabled")
+                    .HasColumnType("boolean")
+                    .HasColumnName("two_factor_enabled");
+
+                b.HasKey("Id")
+                    .HasName("pk_accounts");
+
+                b.HasIndex("IsOperator")
+                    .HasDatabaseName("ix_accounts_is_operator")
+                    .HasFilter("is_operator");
+
+                b.HasIndex("NormalizedEmail")
+                    .IsUnique()
+                    .HasDatabaseName("ix_accounts_normalized_email");
+
+                b.ToTable("accounts");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.AnnouncementRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<DateTimeOffset>("EndsAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("ends_at");
+
+                b.Property<string>("Text")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("text");
+
+                b.HasKey("Id")
+                    .HasName("pk_announcements");
+
+                b.ToTable("announcements");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.ApiAnswerRow", b =>
+            {
+                b.Property<Guid>("By")
+                    .HasColumnType("uuid")
+                    .HasColumnName("by");
+
+                b.Property<string>("RequestHash")
+                    .HasColumnType("text")
+                    .HasColumnName("request_hash");
+
+                b.Property<byte[]>("Answer")
+                    .IsRequired()
+                    .HasColumnType("bytea")
+                    .HasColumnName("answer");
+
+                b.Property<DateTimeOffset>("At")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("at");
+
+                b.Property<Guid>("OrganizationId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("organization_id");
+
+                b.HasKey("By", "RequestHash")
+                    .HasName("pk_api_answers");
+
+                b.ToTable("api_answers");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.ApiKeyRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<DateTimeOffset>("CreatedAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("created_at");
+
+                b.Property<string>("KeyHash")
+                    .HasColumnType("text")
+                    .HasColumnName("key_hash");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("name");
+
+                b.Property<Guid>("OrganizationId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("organization_id");
+
+                b.Property<string>("Scopes")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("scopes");
+
+                b.HasKey("Id")
+                    .HasName("pk_api_keys");
+
+                b.HasIndex("KeyHash")
+                    .IsUnique()
+                    .HasDatabaseName("ix_api_keys_key_hash");
+
+                b.HasIndex("OrganizationId")
+                    .HasDatabaseName("ix_api_keys_organization_id");
+
+                b.ToTable("api_keys");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.AppliedUpgradeRow", b =>
+            {
+                b.Property<int>("Step")
+                    .HasColumnType("integer")
+                    .HasColumnName("step");
+
+                b.HasKey("Step")
+                    .HasName("pk_applied_upgrades");
+
+                b.ToTable("applied_upgrades");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.AssessmentRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<string>("AdvanceMessage")
+                    .HasColumnType("text")
+                    .HasColumnName("advance_message");
+
+                b.Property<string>("DeclineMessage")
+                    .HasColumnType("text")
+                    .HasColumnName("decline_message");
+
+                b.Property<DateTimeOffset?>("DeletionWarnedOf")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("deletion_warned_of");
+
+                b.Property<bool>("HasOneReviewer")
+                    .HasColumnType("boolean")
+                    .HasColumnName("has_one_reviewer");
+
+                b.Property<bool>("IsClosed")
+                    .HasColumnType("boolean")
+                    .HasColumnName("is_closed");
+
+                b.Property<bool>("IsInterviewOnly")
+                    .HasColumnType("boolean")
+                    .HasColumnName("is_interview_only");
+
+                b.Property<string>("OpenKeyHash")
+                    .HasColumnType("text")
+                    .HasColumnName("open_key_hash");
+
+                b.Property<int>("OpenMost")
+                    .HasColumnType("integer")
+                    .HasColumnName("open_most");
+
+                b.Property<Guid>("OrganizationId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("organization_id");
+
+                b.Property<double?>("PassingScore")
+                    .HasColumnType("double precision")
+                    .HasColumnName("passing_score");
+
+                b.Property<Guid?>("ReplacedBy")
+                    .HasColumnType("uuid")
+                    .HasColumnName("replaced_by");
+
+                b.Property<Guid>("SetId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("set_id");
+
+                b.Property<int?>("UpdatedVersion")
+                    .HasColumnType("integer")
+                    .HasColumnName("updated_version");
+
+                b.Property<int>("Version")
+                    .HasColumnType("integer")
+                    .HasColumnName("version");
+
+                b.Property<string>("VersionMap")
+                    .HasColumnType("text")
+                    .HasColumnName("version_map");
+
+                b.ComplexProperty(typeof(Dictionary<string, object>), "Terms", "Interview.Data.Model.AssessmentRow.Terms#AssessmentTerms", b1 =>
+                    {
+                        b1.IsRequired();
+
+                        b1.Property<DateTimeOffset>("ClosesAt")
+                            .HasColumnType("timestamp with time zone")
+                            .HasColumnName("closes_at");
+
+                        b1.Property<string>("ContactEmail")
+                            .IsRequired()
+                            .HasColumnType("text")
+                            .HasColumnName("contact_email");
+
+                        b1.Property<string>("ContactName")
+                            .IsRequired()
+                            .HasColumnType("text")
+                            .HasColumnName("contact_name");
+
+                        b1.Property<int?>("DaysToStart")
+                            .HasColumnType("integer")
+                            .HasColumnName("days_to_start");
+
+                        b1.Property<string>("EmailText")
+                            .IsRequired()
+                            .HasColumnType("text")
+                            .HasColumnName("email_text");
+
+                        b1.Property<int>("ExtraPercentMost")
+                            .HasColumnType("integer")
+                            .HasColumnName("extra_percent_most");
+
+                        b1.Property<string>("Help")
+                            .HasColumnType("text")
+                            .HasColumnName("help");
+
+                        b1.Property<DateTimeOffset>("KeepUntil")
+                            .HasColumnType("timestamp with time zone")
+                            .HasColumnName("keep_until");
+
+                        b1.Property<int>("Minutes")
+                            .HasColumnType("integer")
+                            .HasColumnName("minutes");
+
+                        b1.Property<DateTimeOffset>("OpensAt")
+                            .HasColumnType("timestamp with time zone")
+                            .HasColumnName("opens_at");
+
+                        b1.Property<bool>("RecordsFocus")
+                            .HasColumnType("boolean")
+                            .HasColumnName("records_focus");
+
+                        b1.Property<bool>("RecordsPastes")
+                            .HasColumnType("boolean")
+                            .HasColumnName("records_pastes");
+
+                        b1.Property<bool>("Reminds")
+                            .HasColumnType("boolean")
+                            .HasColumnName("reminds");
+
+                        b1.Property<string>("Shows")
+                            .IsRequired()
+                            .HasColumnType("text")
+                            .HasColumnName("shows");
+
+                        b1.Property<bool>("SkipsDemographicSurvey")
+                            .HasColumnType("boolean")
+                            .HasColumnName("skips_demographic_survey");
+
+                        b1.Property<string>("TimeZone")
+                            .HasColumnType("text")
+                            .HasColumnName("time_zone");
+
+                        b1.Property<string>("Title")
+                            .IsRequired()
+                            .HasColumnType("text")
+                            .HasColumnName("title");
+
+                        b1.Property<string>("Welcome")
+                            .IsRequired()
+                            .HasColumnType("text")
+                            .HasColumnName("welcome");
+                    });
+
+                b.HasKey("Id")
+                    .HasName("pk_assessments");
+
+                b.HasIndex("OpenKeyHash")
+                    .IsUnique()
+                    .HasDatabaseName("ix_assessments_open_key_hash");
+
+                b.HasIndex("OrganizationId", "Id")
+                    .HasDatabaseName("ix_assessments_organization_id_id");
+
+                b.ToTable("assessments");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.AttemptRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<DateTimeOffset>("At")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("at");
+
+                b.Property<int?>("Certainty")
+                    .HasColumnType("integer")
+                    .HasColumnName("certainty");
+
+                b.Property<string>("ContentHash")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("content_hash");
+
+                b.Property<int>("Hints")
+                    .HasColumnType("integer")
+                    .HasColumnName("hints");
+
+                b.Property<bool>("MovesSchedule")
+                    .HasColumnType("boolean")
+                    .HasColumnName("moves_schedule");
+
+                b.Property<int?>("Place")
+                    .HasColumnType("integer")
+                    .HasColumnName("place");
+
+                b.Property<string>("QuestionId")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("question_id");
+
+                b.Property<string>("Reread")
+                    .HasColumnType("text")
+                    .HasColumnName("reread");
+
+                b.Property<string>("Response")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("response");
+
+                b.Property<double>("Score")
+                    .HasColumnType("double precision")
+                    .HasColumnName("score");
+
+                b.Property<long>("Seed")
+                    .HasColumnType("bigint")
+                    .HasColumnName("seed");
+
+                b.Property<Guid?>("SessionId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("session_id");
+
+                b.Property<int?>("TookMs")
+                    .HasColumnType("integer")
+                    .HasColumnName("took_ms");
+
+                b.Property<int>("Try")
+                    .HasColumnType("integer")
+                    .HasColumnName("try");
+
+                b.Property<Guid>("UserId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("user_id");
+
+                b.Property<string>("Verdict")
+                    .HasColumnType("text")
+                    .HasColumnName("verdict");
+
+                b.HasKey("Id")
+                    .HasName("pk_attempts");
+
+                b.HasIndex("SessionId", "Place", "Try")
+                    .IsUnique()
+                    .HasDatabaseName("ix_attempts_session_id_place_try");
+
+                b.HasIndex("UserId", "SessionId", "QuestionId")
+                    .HasDatabaseName("ix_attempts_user_id_session_id_question_id")
+                    .HasFilter("verdict IS NOT NULL");
+
+                b.HasIndex("UserId", "At", "SessionId", "Place", "Try", "QuestionId", "Score", "Certainty", "TookMs", "MovesSchedule")
+                    .HasDatabaseName("ix_attempts_past");
+
+                b.ToTable("attempts");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.AuditEntryRow", b =>
+            {
+                b.Property<Guid>("OrganizationId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("organization_id");
+
+                b.Property<Guid>("Id")
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<string>("Act")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("act");
+
+                b.Property<int?>("Affected")
+                    .HasColumnType("integer")
+                    .HasColumnName("affected");
+
+                b.Property<string>("After")
+                    .HasColumnType("text")
+                    .HasColumnName("after");
+
+                b.Property<Guid?>("AssessmentId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("assessment_id");
+
+                b.Property<DateTimeOffset>("At")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("at");
+
+                b.Property<string>("Before")
+                    .HasColumnType("text")
+                    .HasColumnName("before");
+
+                b.Property<Guid>("By")
+                    .HasColumnType("uuid")
+                    .HasColumnName("by");
+
+                b.Property<int?>("CandidateNumber")
+                    .HasColumnType("integer")
+                    .HasColumnName("candidate_number");
+
+                b.Property<string>("Detail")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("detail");
+
+                b.Property<string>("Reason")
+                    .HasColumnType("text")
+                    .HasColumnName("reason");
+
+                b.Property<Guid>("Subject")
+                    .HasColumnType("uuid")
+                    .HasColumnName("subject");
+
+                b.HasKey("OrganizationId", "Id")
+                    .HasName("pk_audit_entries");
+
+                b.HasIndex("AssessmentId", "At")
+                    .HasDatabaseName("ix_audit_entries_assessment_id_at");
+
+                b.HasIndex("AssessmentId", "CandidateNumber")
+                    .HasDatabaseName("ix_audit_entries_assessment_id_candidate_number");
+
+                b.ToTable("audit_entries");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.CandidateInterviewRow", b =>
+            {
+                b.Property<Guid>("CandidateId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("candidate_id");
+
+                b.Property<Guid>("SessionId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("session_id");
+
+                b.Property<Guid>("InterviewerId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("interviewer_id");
+
+                b.Property<string>("Notes")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("notes");
+
+                b.Property<string>("OpenerMarks")
+                    .HasColumnType("text")
+                    .HasColumnName("opener_marks");
+
+                b.HasKey("CandidateId", "SessionId")
+                    .HasName("pk_candidate_interviews");
+
+                b.HasIndex("SessionId")
+                    .IsUnique()
+                    .HasDatabaseName("ix_candidate_interviews_session_id");
+
+                b.ToTable("candidate_interviews");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.CandidateLinkRow", b =>
+            {
+                b.Property<Guid>("CandidateId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("candidate_id");
+
+                b.Property<Guid>("PersonId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("person_id");
+
+                b.HasKey("CandidateId")
+                    .HasName("pk_candidate_links");
+
+                b.HasIndex("PersonId")
+                    .HasDatabaseName("ix_candidate_links_person_id");
+
+                b.ToTable("candidate_links");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.CandidateRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<Guid>("AssessmentId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("assessment_id");
+
+                b.Property<bool>("AwaitsReminder")
+                    .HasColumnType("boolean")
+                    .HasColumnName("awaits_reminder");
+
+                b.Property<Guid?>("BrowserId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("browser_id");
+
+                b.Property<DateTimeOffset?>("Deadline")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("deadline");
+
+                b.Property<string>("Decision")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("decision");
+
+                b.Property<string>("DecisionEmailState")
+                    .HasColumnType("text")
+                    .HasColumnName("decision_email_state");
+
+                b.Property<string>("DecisionMessage")
+                    .HasColumnType("text")
+                    .HasColumnName("decision_message");
+
+                b.Property<DateTimeOffset?>("DecisionSentAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("decision_sent_at");
+
+                b.Property<DateTimeOffset?>("DeletionAskedAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("deletion_asked_at");
+
+                b.Property<string>("DismissedDecision")
+                    .HasColumnType("text")
+                    .HasColumnName("dismissed_decision");
+
+                b.Property<string>("Email")
+                    .HasColumnType("text")
+                    .HasColumnName("email");
+
+                b.Property<string>("EmailState")
+                    .HasColumnType("text")
+                    .HasColumnName("email_state");
+
+                b.Property<string>("ExternalId")
+                    .HasColumnType("text")
+                    .HasColumnName("external_id");
+
+                b.Property<int>("ExtraMinutes")
+                    .HasColumnType("integer")
+                    .HasColumnName("extra_minutes");
+
+                b.Property<bool>("HasAnsweredGroups")
+                    .HasColumnType("boolean")
+                    .HasColumnName("has_answered_groups");
+
+                b.Property<bool>("HasSharedEmail")
+                    .HasColumnType("boolean")
+                    .HasColumnName("has_shared_email");
+
+                b.Property<bool>("IsColleague")
+                    .HasColumnType("boolean")
+                    .HasColumnName("is_colleague");
+
+                b.Property<bool>("IsEmailProven")
+                    .HasColumnType("boolean")
+                    .HasColumnName("is_email_proven");
+
+                b.Property<bool>("IsFinished")
+                    .HasColumnType("boolean")
+                    .HasColumnName("is_finished");
+
+                b.Property<bool>("IsFromOpenLink")
+                    .HasColumnType("boolean")
+                    .HasColumnName("is_from_open_link");
+
+                b.Property<string>("KeyHash")
+                    .HasColumnType("text")
+                    .HasColumnName("key_hash");
+
+                b.Property<Guid?>("LearnerId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("learner_id");
+
+                b.Property<byte[]>("LockedKey")
+                    .HasColumnType("bytea")
+                    .HasColumnName("locked_key");
+
+                b.Property<string>("Name")
+                    .HasColumnType("text")
+                    .HasColumnName("name");
+
+                b.Property<int>("Number")
+                    .HasColumnType("integer")
+                    .HasColumnName("number");
+
+                b.Property<string>("Openers")
+                    .HasColumnType("text")
+                    .HasColumnName("openers");
+
+                b.Property<int?>("PublishedStatus")
+                    .HasColumnType("integer")
+                    .HasColumnName("published_status");
+
+                b.Property<int?>("ReopenedMinutes")
+                    .HasColumnType("integer")
+                    .HasColumnName("reopened_minutes");
+
+                b.Property<DateTimeOffset?>("ResultDueAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("result_due_at");
+
+                b.Property<string>("SentDecision")
+                    .HasColumnType("text")
+                    .HasColumnName("sent_decision");
+
+                b.Property<Guid?>("SessionId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("session_id");
+
+                b.Property<string>("ToldGroup")
+                    .HasColumnType("text")
+                    .HasColumnName("told_group");
+
+                b.Property<string>("ToldResult")
+                    .HasColumnType("text")
+                    .HasColumnName("told_result");
+
+                b.Property<string>("Tracker")
+                    .HasColumnType("text")
+                    .HasColumnName("tracker");
+
+                b.Property<string>("TrackerAddress")
+                    .HasColumnType("text")
+                    .HasColumnName("tracker_address");
+
+                b.HasKey("Id")
+                    .HasName("pk_candidates");
+
+                b.HasIndex("BrowserId")
+                    .HasDatabaseName("ix_candidates_browser_id");
+
+                b.HasIndex("KeyHash")
+                    .IsUnique()
+                    .HasDatabaseName("ix_candidates_key_hash");
+
+                b.HasIndex("ResultDueAt")
+                    .HasDatabaseName("ix_candidates_result_due_at")
+                    .HasFilter("result_due_at IS NOT NULL");
+
+                b.HasIndex("SessionId")
+                    .HasDatabaseName("ix_candidates_session_id");
+
+                b.HasIndex("AssessmentId", "Name")
+                    .HasDatabaseName("ix_candidates_assessment_id_name")
+                    .HasFilter("name IS NULL");
+
+                b.HasIndex("AssessmentId", "Number")
+                    .IsUnique()
+                    .HasDatabaseName("ix_candidates_assessment_id_number");
+
+                b.HasIndex("PublishedStatus", "AssessmentId")
+                    .HasDatabaseName("ix_candidates_published_status_assessment_id");
+
+                b.ToTable("candidates");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.ContentRow", b =>
+            {
+                b.Property<string>("Hash")
+                    .HasColumnType("text")
+                    .HasColumnName("hash");
+
+                b.Property<string>("PreviousRevisedSource")
+                    .HasColumnType("text")
+                    .HasColumnName("previous_revised_source");
+
+                b.Property<string>("QuestionId")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("question_id");
+
+                b.Property<int>("ReaderVersion")
+                    .HasColumnType("integer")
+                    .HasColumnName("reader_version");
+
+                b.Property<string>("RevisedSource")
+                    .HasColumnType("text")
+                    .HasColumnName("revised_source");
+
+                b.Property<string>("Source")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("source");
+
+                b.HasKey("Hash")
+                    .HasName("pk_contents");
+
+                b.HasIndex("QuestionId")
+                    .HasDatabaseName("ix_contents_question_id");
+
+                b.HasIndex("ReaderVersion")
+                    .HasDatabaseName("ix_contents_reader_version")
+                    .HasFilter("reader_version = 0");
+
+                b.ToTable("contents");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.CorrectionRow", b =>
+            {
+                b.Property<Guid>("AssessmentId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("assessment_id");
+
+                b.Property<string>("ContentHash")
+                    .HasColumnType("text")
+                    .HasColumnName("content_hash");
+
+                b.Property<string>("CorrectedHash")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("corrected_hash");
+
+                b.Property<string>("Entries")
+                    .HasColumnType("text")
+                    .HasColumnName("entries");
+
+                b.Property<string>("QuestionId")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("question_id");
+
+                b.HasKey("AssessmentId", "ContentHash")
+                    .HasName("pk_corrections");
+
+                b.ToTable("corrections");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.DatabaseOriginRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<DateTimeOffset>("CreatedAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("created_at");
+
+                b.HasKey("Id")
+                    .HasName("pk_database_origins");
+
+                b.ToTable("database_origins");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.DecisionRow", b =>
+            {
+                b.Property<Guid>("CandidateId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("candidate_id");
+
+                b.Property<Guid>("Id")
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<DateTimeOffset>("At")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("at");
+
+                b.Property<Guid>("By")
+                    .HasColumnType("uuid")
+                    .HasColumnName("by");
+
+                b.Property<string>("Decision")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("decision");
+
+                b.Property<bool>("IsRoundKnown")
+                    .HasColumnType("boolean")
+                    .HasColumnName("is_round_known");
+
+                b.Property<string>("Reason")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("reason");
+
+                b.HasKey("CandidateId", "Id")
+                    .HasName("pk_decisions");
+
+                b.ToTable("decisions");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.DeletionRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<DateTimeOffset>("At")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("at");
+
+                b.Property<string>("Item")
+                    .HasColumnType("text")
+                    .HasColumnName("item");
+
+                b.Property<string>("Kind")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("kind");
+
+                b.Property<Guid>("Subject")
+                    .HasColumnType("uuid")
+                    .HasColumnName("subject");
+
+                b.HasKey("Id")
+                    .HasName("pk_deletions");
+
+                b.HasIndex("Subject")
+                    .HasDatabaseName("ix_deletions_subject");
+
+                b.ToTable("deletions");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.DeliveryRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<string>("Body")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("body");
+
+                b.Property<DateTimeOffset>("CreatedAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("created_at");
+
+                b.Property<DateTimeOffset?>("DeliveredAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("delivered_at");
+
+                b.Property<DateTimeOffset?>("DueAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("due_at");
+
+                b.Property<string>("Event")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("event");
+
+                b.Property<string>("Outcome")
+                    .HasColumnType("text")
+                    .HasColumnName("outcome");
+
+                b.Property<int>("Tries")
+                    .HasColumnType("integer")
+                    .HasColumnName("tries");
+
+                b.Property<Guid>("WebhookId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("webhook_id");
+
+                b.HasKey("Id")
+                    .HasName("pk_deliveries");
+
+                b.HasIndex("DueAt")
+                    .HasDatabaseName("ix_deliveries_due_at")
+                    .HasFilter("due_at IS NOT NULL");
+
+                b.HasIndex("WebhookId", "Id")
+                    .HasDatabaseName("ix_deliveries_webhook_id_id");
+
+                b.ToTable("deliveries");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.DraftRow", b =>
+            {
+                b.Property<Guid>("UserId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("user_id");
+
+                b.Property<string>("Name")
+                    .HasColumnType("text")
+                    .HasColumnName("name");
+
+                b.Property<DateTimeOffset>("ChangedAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("changed_at");
+
+                b.Property<int>("Number")
+                    .HasColumnType("integer")
+                    .HasColumnName("number");
+
+                b.Property<string>("Text")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("text");
+
+                b.HasKey("UserId", "Name")
+                    .HasName("pk_drafts");
+
+                b.HasIndex("ChangedAt")
+                    .HasDatabaseName("ix_drafts_changed_at");
+
+                b.ToTable("drafts");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.EmailRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<Guid?>("AccountId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("account_id");
+
+                b.Property<Guid?>("CandidateId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("candidate_id");
+
+                b.Property<DateTimeOffset>("DueAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("due_at");
+
+                b.Property<DateTimeOffset>("ExpiresAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("expires_at");
+
+                b.Property<Guid?>("InterviewId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("interview_id");
+
+                b.Property<string>("Later")
+                    .HasColumnType("text")
+                    .HasColumnName("later");
+
+                b.Property<byte[]>("Locked")
+                    .IsRequired()
+                    .HasColumnType("bytea")
+                    .HasColumnName("locked");
+
+                b.Property<int>("Tries")
+                    .HasColumnType("integer")
+                    .HasColumnName("tries");
+
+                b.HasKey("Id")
+                    .HasName("pk_emails");
+
+                b.HasIndex("AccountId")
+                    .HasDatabaseName("ix_emails_account_id");
+
+                b.HasIndex("CandidateId")
+                    .HasDatabaseName("ix_emails_candidate_id");
+
+                b.HasIndex("DueAt")
+                    .HasDatabaseName("ix_emails_due_at");
+
+                b.ToTable("emails");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.EstimateRow", b =>
+            {
+                b.Property<Guid>("AssessmentId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("assessment_id");
+
+                b.Property<Guid>("MemberId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("member_id");
+
+                b.Property<int>("Slot")
+                    .HasColumnType("integer")
+                    .HasColumnName("slot");
+
+                b.Property<int>("Estimate")
+                    .HasColumnType("integer")
+                    .HasColumnName("estimate");
+
+                b.Property<bool>("FollowsScores")
+                    .HasColumnType("boolean")
+                    .HasColumnName("follows_scores");
+
+                b.HasKey("AssessmentId", "MemberId", "Slot")
+                    .HasName("pk_estimates");
+
+                b.ToTable("estimates");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.EvidenceRow", b =>
+            {
+                b.Property<Guid>("CandidateId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("candidate_id");
+
+                b.Property<Guid>("Id")
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<DateTimeOffset>("At")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("at");
+
+                b.Property<string>("Kind")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("kind");
+
+                b.Property<int>("Size")
+                    .HasColumnType("integer")
+                    .HasColumnName("size");
+
+                b.HasKey("CandidateId", "Id")
+                    .HasName("pk_evidence");
+
+                b.ToTable("evidence");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.GroupCountRow", b =>
+            {
+                b.Property<Guid>("AssessmentId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("assessment_id");
+
+                b.Property<bool>("IsAdvanced")
+                    .HasColumnType("boolean")
+                    .HasColumnName("is_advanced");
+
+                b.Property<string>("Name")
+                    .HasColumnType("text")
+                    .HasColumnName("name");
+
+                b.Property<int>("Count")
+                    .HasColumnType("integer")
+                    .HasColumnName("count");
+
+                b.HasKey("AssessmentId", "IsAdvanced", "Name")
+                    .HasName("pk_group_counts");
+
+                b.ToTable("group_counts");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.HeartbeatRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<DateTimeOffset>("At")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("at");
+
+                b.HasKey("Id")
+                    .HasName("pk_heartbeats");
+
+                b.ToTable("heartbeats");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.InterviewBoardRow", b =>
+            {
+                b.Property<Guid>("InterviewId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("interview_id");
+
+                b.Property<string>("Drawing")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("drawing");
+
+                b.Property<int>("Number")
+                    .HasColumnType("integer")
+                    .HasColumnName("number");
+
+                b.HasKey("InterviewId")
+                    .HasName("pk_interview_boards");
+
+                b.ToTable("interview_boards");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.InterviewDecisionRow", b =>
+            {
+                b.Property<Guid>("InterviewId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("interview_id");
+
+                b.Property<Guid>("Id")
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<DateTimeOffset>("At")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("at");
+
+                b.Property<Guid>("By")
+                    .HasColumnType("uuid")
+                    .HasColumnName("by");
+
+                b.Property<string>("Decision")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("decision");
+
+                b.Property<string>("Reason")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("reason");
+
+                b.HasKey("InterviewId", "Id")
+                    .HasName("pk_interview_decisions");
+
+                b.ToTable("interview_decisions");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.ItemEventRow", b =>
+            {
+                b.Property<Guid>("ItemId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("item_id");
+
+                b.Property<Guid>("Id")
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<DateTimeOffset>("At")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("at");
+
+                b.Property<Guid>("By")
+                    .HasColumnType("uuid")
+                    .HasColumnName("by");
+
+                b.Property<string>("Comment")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("comment");
+
+                b.Property<string>("ContentHash")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("content_hash");
+
+                b.Property<Guid>("OrganizationId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("organization_id");
+
+                b.Property<string>("Source")
+                    .HasColumnType("text")
+                    .HasColumnName("source");
+
+                b.Property<string>("Step")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("step");
+
+                b.HasKey("ItemId", "Id")
+                    .HasName("pk_item_events");
+
+                b.ToTable("item_events");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.JoinRuleRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<string>("Domain")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("domain");
+
+                b.Property<Guid>("OrganizationId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("organization_id");
+
+                b.Property<string>("Provider")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("provider");
+
+                b.Property<string>("Role")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("role");
+
+                b.HasKey("Id")
+                    .HasName("pk_join_rules");
+
+                b.HasIndex("Provider", "Domain")
+                    .HasDatabaseName("ix_join_rules_provider_domain");
+
+                b.HasIndex("OrganizationId", "Provider", "Domain")
+                    .IsUnique()
+                    .HasDatabaseName("ix_join_rules_organization_id_provider_domain");
+
+                b.ToTable("join_rules");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.KeptItemRow", b =>
+            {
+                b.Property<Guid>("UserId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("user_id");
+
+                b.Property<string>("Item")
+                    .HasColumnType("text")
+                    .HasColumnName("item");
+
+                b.Property<DateTimeOffset>("ChangedAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("changed_at");
+
+                b.Property<bool>("IsBookmarked")
+                    .HasColumnType("boolean")
+                    .HasColumnName("is_bookmarked");
+
+                b.Property<bool>("IsRead")
+                    .HasColumnType("boolean")
+                    .HasColumnName("is_read");
+
+                b.Property<string>("Note")
+                    .HasColumnType("text")
+                    .HasColumnName("note");
+
+                b.HasKey("UserId", "Item")
+                    .HasName("pk_kept_items");
+
+                b.ToTable("kept_items");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.LiveInterviewRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<DateTimeOffset?>("CanceledAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("canceled_at");
+
+                b.Property<Guid>("CandidateId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("candidate_id");
+
+                b.Property<DateTimeOffset>("CreatedAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("created_at");
+
+                b.Property<Guid?>("CreatedBy")
+                    .HasColumnType("uuid")
+                    .HasColumnName("created_by");
+
+                b.Property<string>("Decision")
+                    .IsRequired()
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("text")
+                    .HasDefaultValue("Open")
+                    .HasColumnName("decision");
+
+                b.Property<string>("DecisionEmailState")
+                    .HasColumnType("text")
+                    .HasColumnName("decision_email_state");
+
+                b.Property<string>("DecisionMessage")
+                    .HasColumnType("text")
+                    .HasColumnName("decision_message");
+
+                b.Property<DateTimeOffset?>("DecisionSentAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("decision_sent_at");
+
+                b.Property<string>("DismissedDecision")
+                    .HasColumnType("text")
+                    .HasColumnName("dismissed_decision");
+
+                b.Property<DateTimeOffset?>("EndedAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("ended_at");
+
+                b.Property<string>("FrozenReport")
+                    .HasColumnType("text")
+                    .HasColumnName("frozen_report");
+
+                b.Property<bool>("HasLegacyDecision")
+                    .HasColumnType("boolean")
+                    .HasColumnName("has_legacy_decision");
+
+                b.Property<string>("Items")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("items");
+
+                b.Property<string>("Key")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("key");
+
+                b.Property<string>("SentDecision")
+                    .HasColumnType("text")
+                    .HasColumnName("sent_decision");
+
+                b.Property<Guid>("SetId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("set_id");
+
+                b.Property<DateTimeOffset?>("ShownAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("shown_at");
+
+                b.Property<int?>("ShownPlace")
+                    .HasColumnType("integer")
+                    .HasColumnName("shown_place");
+
+                b.Property<bool>("ShowsBoard")
+                    .HasColumnType("boolean")
+                    .HasColumnName("shows_board");
+
+                b.Property<bool>("ShowsWidget")
+                    .HasColumnType("boolean")
+                    .HasColumnName("shows_widget");
+
+                b.Property<DateTimeOffset?>("StartedAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("started_at");
+
+                b.Property<int>("Version")
+                    .HasColumnType("integer")
+                    .HasColumnName("version");
+
+                b.HasKey("Id")
+                    .HasName("pk_live_interviews");
+
+                b.HasIndex("CandidateId")
+                    .HasDatabaseName("ix_live_interviews_candidate_id");
+
+                b.HasIndex("Key")
+                    .IsUnique()
+                    .HasDatabaseName("ix_live_interviews_key");
+
+                b.HasIndex("SetId")
+                    .HasDatabaseName("ix_live_interviews_set_id");
+
+                b.ToTable("live_interviews");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.MarkerRow", b =>
+            {
+                b.Property<Guid>("AssessmentId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("assessment_id");
+
+                b.Property<Guid>("MemberId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("member_id");
+
+                b.Property<bool>("Marks")
+                    .HasColumnType("boolean")
+                    .HasColumnName("marks");
+
+                b.HasKey("AssessmentId", "MemberId")
+                    .HasName("pk_markers");
+
+                b.ToTable("markers");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.MatchRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<DateTimeOffset>("AnswerBy")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("answer_by");
+
+                b.Property<string>("CallKey")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("call_key");
+
+                b.Property<DateTimeOffset?>("EndedAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("ended_at");
+
+                b.Property<bool>("HasBegun")
+                    .HasColumnType("boolean")
+                    .HasColumnName("has_begun");
+
+                b.Property<string>("Kind")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("kind");
+
+                b.Property<string>("Link")
+                    .HasColumnType("text")
+                    .HasColumnName("link");
+
+                b.Property<int>("Minutes")
+                    .HasColumnType("integer")
+                    .HasColumnName("minutes");
+
+                b.Property<int>("Moves")
+                    .HasColumnType("integer")
+                    .HasColumnName("moves");
+
+                b.Property<int>("Rounds")
+                    .HasColumnType("integer")
+                    .HasColumnName("rounds");
+
+                b.Property<DateTimeOffset>("StartsAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("starts_at");
+
+                b.Property<string>("State")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("state");
+
+                b.Property<DateTimeOffset?>("WaitsSince")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("waits_since");
+
+                b.HasKey("Id")
+                    .HasName("pk_matches");
+
+                b.HasIndex("State", "EndedAt")
+                    .HasDatabaseName("ix_matches_state_ended_at");
+
+                b.ToTable("matches");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.MatchSeatRow", b =>
+            {
+                b.Property<Guid>("MatchId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("match_id");
+
+                b.Property<Guid>("UserId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("user_id");
+
+                b.Property<DateTimeOffset?>("ArrivedAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("arrived_at");
+
+                b.Property<bool>("AsksFirst")
+                    .HasColumnType("boolean")
+                    .HasColumnName("asks_first");
+
+                b.Property<string>("Excuse")
+                    .HasColumnType("text")
+                    .HasColumnName("excuse");
+
+                b.Property<string>("Feedback")
+                    .HasColumnType("text")
+                    .HasColumnName("feedback");
+
+                b.Property<DateTimeOffset?>("FeedbackDueAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("feedback_due_at");
+
+                b.Property<DateTimeOffset?>("FeedbackShownAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("feedback_shown_at");
+
+                b.Property<bool>("HasAgreed")
+                    .HasColumnType("boolean")
+                    .HasColumnName("has_agreed");
+
+                b.Property<bool>("HasEnded")
+                    .HasColumnType("boolean")
+                    .HasColumnName("has_ended");
+
+                b.Property<bool>("HasSentFeedback")
+                    .HasColumnType("boolean")
+                    .HasColumnName("has_sent_feedback");
+
+                b.Property<bool?>("IsKept")
+                    .HasColumnType("boolean")
+                    .HasColumnName("is_kept");
+
+                b.Property<bool>("IsNeverAgain")
+                    .HasColumnType("boolean")
+                    .HasColumnName("is_never_again");
+
+                b.Property<bool>("IsReminded")
+                    .HasColumnType("boolean")
+                    .HasColumnName("is_reminded");
+
+                b.Property<bool>("IsReportUnread")
+                    .HasColumnType("boolean")
+                    .HasColumnName("is_report_unread");
+
+                b.Property<bool>("IsUnaware")
+                    .HasColumnType("boolean")
+                    .HasColumnName("is_unaware");
+
+                b.Property<string>("Level")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("level");
+
+                b.Property<string>("Mock")
+                    .HasColumnType("text")
+                    .HasColumnName("mock");
+
+                b.Property<bool>("MustConfirm")
+                    .HasColumnType("boolean")
+                    .HasColumnName("must_confirm");
+
+                b.Property<string>("News")
+                    .HasColumnType("text")
+                    .HasColumnName("news");
+
+                b.Property<string>("Note")
+                    .HasColumnType("text")
+                    .HasColumnName("note");
+
+                b.Property<bool>("OwesInterview")
+                    .HasColumnType("boolean")
+                    .HasColumnName("owes_interview");
+
+                b.Property<DateTimeOffset?>("RemindAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("remind_at");
+
+                b.Property<string>("Report")
+                    .HasColumnType("text")
+                    .HasColumnName("report");
+
+                b.Property<string>("ReportText")
+                    .HasColumnType("text")
+                    .HasColumnName("report_text");
+
+                b.Property<Guid?>("RoundId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("round_id");
+
+                b.Property<DateTimeOffset?>("SeenAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("seen_at");
+
+                b.Property<bool>("WasLooking")
+                    .HasColumnType("boolean")
+                    .HasColumnName("was_looking");
+
+                b.HasKey("MatchId", "UserId")
+                    .HasName("pk_match_seats");
+
+                b.HasIndex("FeedbackDueAt")
+                    .HasDatabaseName("ix_match_seats_feedback_due_at")
+                    .HasFilter("feedback_due_at IS NOT NULL");
+
+                b.HasIndex("IsReportUnread")
+                    .HasDatabaseName("ix_match_seats_is_report_unread")
+                    .HasFilter("is_report_unread");
+
+                b.HasIndex("News")
+                    .HasDatabaseName("ix_match_seats_news")
+                    .HasFilter("news IS NOT NULL");
+
+                b.HasIndex("UserId")
+                    .HasDatabaseName("ix_match_seats_user_id");
+
+                b.ToTable("match_seats");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.MemberInvitationRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<DateTimeOffset>("ExpiresAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("expires_at");
+
+                b.Property<string>("KeyHash")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("key_hash");
+
+                b.Property<Guid>("OrganizationId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("organization_id");
+
+                b.Property<string>("Role")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("role");
+
+                b.HasKey("Id")
+                    .HasName("pk_member_invitations");
+
+                b.HasIndex("KeyHash")
+                    .IsUnique()
+                    .HasDatabaseName("ix_member_invitations_key_hash");
+
+                b.HasIndex("OrganizationId")
+                    .HasDatabaseName("ix_member_invitations_organization_id");
+
+                b.ToTable("member_invitations");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.MemberRow", b =>
+            {
+                b.Property<Guid>("OrganizationId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("organization_id");
+
+                b.Property<Guid>("UserId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("user_id");
+
+                b.Property<string>("Assessments")
+                    .HasColumnType("text")
+                    .HasColumnName("assessments");
+
+                b.Property<DateTimeOffset>("JoinedAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("joined_at");
+
+                b.Property<string>("Role")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("role");
+
+                b.Property<DateTimeOffset?>("ToldAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("told_at");
+
+                b.Property<int?>("Wanted")
+                    .HasColumnType("integer")
+                    .HasColumnName("wanted");
+
+                b.HasKey("OrganizationId", "UserId")
+                    .HasName("pk_members");
+
+                b.HasIndex("UserId")
+                    .HasDatabaseName("ix_members_user_id");
+
+                b.ToTable("members");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.MockEventRow", b =>
+            {
+                b.Property<Guid>("SessionId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("session_id");
+
+                b.Property<int>("Number")
+                    .HasColumnType("integer")
+                    .HasColumnName("number");
+
+                b.Property<DateTimeOffset>("At")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("at");
+
+                b.Property<string>("By")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("by");
+
+                b.Property<string>("Kind")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("kind");
+
+                b.Property<string>("Text")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("text");
+
+                b.HasKey("SessionId", "Number")
+                    .HasName("pk_mock_events");
+
+                b.ToTable("mock_events");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.MockPaperRow", b =>
+            {
+                b.Property<Guid>("SessionId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("session_id");
+
+                b.Property<string>("Paper")
+                    .HasColumnType("text")
+                    .HasColumnName("paper");
+
+                b.Property<string>("LateText")
+                    .HasColumnType("text")
+                    .HasColumnName("late_text");
+
+                b.Property<int>("Number")
+                    .HasColumnType("integer")
+                    .HasColumnName("number");
+
+                b.Property<string>("Text")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("text");
+
+                b.HasKey("SessionId", "Paper")
+                    .HasName("pk_mock_papers");
+
+                b.ToTable("mock_papers");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.MockSessionRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<Guid?>("CandidateId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("candidate_id");
+
+                b.Property<string>("ContentHash")
+                    .HasColumnType("text")
+                    .HasColumnName("content_hash");
+
+                b.Property<DateTimeOffset>("CreatedAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("created_at");
+
+                b.Property<string>("FrozenReport")
+                    .HasColumnType("text")
+                    .HasColumnName("frozen_report");
+
+                b.Property<Guid?>("InterviewerId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("interviewer_id");
+
+                b.Property<string>("InviteKey")
+                    .HasColumnType("text")
+                    .HasColumnName("invite_key");
+
+                b.Property<bool>("IsAssessed")
+                    .HasColumnType("boolean")
+                    .HasColumnName("is_assessed");
+
+                b.Property<int>("LastChange")
+                    .HasColumnType("integer")
+                    .HasColumnName("last_change");
+
+                b.Property<string>("Level")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("level");
+
+                b.Property<Guid?>("MatchId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("match_id");
+
+                b.Property<int>("Minutes")
+                    .HasColumnType("integer")
+                    .HasColumnName("minutes");
+
+                b.Property<string>("Mock")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("mock");
+
+                b.Property<DateTimeOffset?>("ScheduledFor")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("scheduled_for");
+
+                b.Property<string>("ShareKey")
+                    .HasColumnType("text")
+                    .HasColumnName("share_key");
+
+                b.HasKey("Id")
+                    .HasName("pk_mock_sessions");
+
+                b.HasIndex("InviteKey")
+                    .IsUnique()
+                    .HasDatabaseName("ix_mock_sessions_invite_key");
+
+                b.HasIndex("ShareKey")
+                    .IsUnique()
+                    .HasDatabaseName("ix_mock_sessions_share_key");
+
+                b.HasIndex("CandidateId", "Id")
+                    .HasDatabaseName("ix_mock_sessions_candidate_id_id");
+
+                b.HasIndex("InterviewerId", "Id")
+                    .HasDatabaseName("ix_mock_sessions_interviewer_id_id");
+
+                b.ToTable("mock_sessions");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.MockVersionRow", b =>
+            {
+                b.Property<Guid>("SessionId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("session_id");
+
+                b.Property<string>("Paper")
+                    .HasColumnType("text")
+                    .HasColumnName("paper");
+
+                b.Property<int>("Number")
+                    .HasColumnType("integer")
+                    .HasColumnName("number");
+
+                b.Property<string>("Text")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("text");
+
+                b.Property<DateTimeOffset>("Until")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("until");
+
+                b.HasKey("SessionId", "Paper", "Number")
+                    .HasName("pk_mock_versions");
+
+                b.ToTable("mock_versions");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.NodeRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<string>("Figures")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("figures");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("name");
+
+                b.Property<DateTimeOffset>("SeenAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("seen_at");
+
+                b.Property<bool>("TracksAnswerRevisions")
+                    .HasColumnType("boolean")
+                    .HasColumnName("tracks_answer_revisions");
+
+                b.Property<bool>("TracksLearnerRevisions")
+                    .HasColumnType("boolean")
+                    .HasColumnName("tracks_learner_revisions");
+
+                b.HasKey("Id")
+                    .HasName("pk_nodes");
+
+                b.ToTable("nodes");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.NoticeRow", b =>
+            {
+                b.Property<Guid>("OrganizationId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("organization_id");
+
+                b.Property<Guid>("UserId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("user_id");
+
+                b.Property<Guid>("Id")
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<DateTimeOffset>("DueAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("due_at");
+
+                b.Property<int>("Kind")
+                    .HasColumnType("integer")
+                    .HasColumnName("kind");
+
+                b.Property<Guid>("Subject")
+                    .HasColumnType("uuid")
+                    .HasColumnName("subject");
+
+                b.HasKey("OrganizationId", "UserId", "Id")
+                    .HasName("pk_notices");
+
+                b.HasIndex("DueAt")
+                    .HasDatabaseName("ix_notices_due_at");
+
+                b.ToTable("notices");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.OrganizationRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<DateTimeOffset>("CreatedAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("created_at");
+
+                b.Property<bool>("LacksReservedQuestions")
+                    .HasColumnType("boolean")
+                    .HasColumnName("lacks_reserved_questions");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("name");
+
+                b.Property<bool>("ReviewsSets")
+                    .HasColumnType("boolean")
+                    .HasColumnName("reviews_sets");
+
+                b.Property<bool>("SkipsQuestionApproval")
+                    .HasColumnType("boolean")
+                    .HasColumnName("skips_question_approval");
+
+                b.HasKey("Id")
+                    .HasName("pk_organizations");
+
+                b.ToTable("organizations");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.OwnPictureRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<byte[]>("Bytes")
+                    .IsRequired()
+                    .HasColumnType("bytea")
+                    .HasColumnName("bytes");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("name");
+
+                b.Property<Guid>("OwnerId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("owner_id");
+
+                b.Property<string>("OwnerKind")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("owner_kind");
+
+                b.HasKey("Id")
+                    .HasName("pk_own_pictures");
+
+                b.HasIndex("OwnerId", "Name")
+                    .HasDatabaseName("ix_own_pictures_owner_id_name");
+
+                b.ToTable("own_pictures");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.OwnQuestionRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<DateTimeOffset>("ChangedAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("changed_at");
+
+                b.Property<string>("ContentHash")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("content_hash");
+
+                b.Property<string>("IncompleteSource")
+                    .HasColumnType("text")
+                    .HasColumnName("incomplete_source");
+
+                b.Property<string>("OptionIds")
+                    .HasColumnType("text")
+                    .HasColumnName("option_ids");
+
+                b.Property<Guid>("OwnerId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("owner_id");
+
+                b.Property<string>("OwnerKind")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("owner_kind");
+
+                b.Property<string>("Source")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("source");
+
+                b.Property<string>("State")
+                    .HasColumnType("text")
+                    .HasColumnName("state");
+
+                b.HasKey("Id")
+                    .HasName("pk_own_questions");
+
+                b.HasIndex("OwnerId", "Id")
+                    .HasDatabaseName("ix_own_questions_owner_id_id");
+
+                b.ToTable("own_questions");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.PanelMemberRow", b =>
+            {
+                b.Property<Guid>("InterviewId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("interview_id");
+
+                b.Property<Guid>("MemberId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("member_id");
+
+                b.Property<DateTimeOffset>("AddedAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("added_at");
+
+                b.HasKey("InterviewId", "MemberId")
+                    .HasName("pk_panel_members");
+
+                b.HasIndex("MemberId")
+                    .HasDatabaseName("ix_panel_members_member_id");
+
+                b.ToTable("panel_members");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.PartnerRow", b =>
+            {
+                b.Property<Guid>("UserId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("user_id");
+
+                b.Property<DateTimeOffset>("ActiveUntil")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("active_until");
+
+                b.Property<DateTimeOffset>("AskedAroundAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("asked_around_at");
+
+                b.Property<DateTimeOffset>("AskedAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("asked_at");
+
+                b.Property<string>("CalendarKey")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("calendar_key");
+
+                b.Property<string>("Hours")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("hours");
+
+                b.Property<DateTimeOffset>("InLineSince")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("in_line_since");
+
+                b.Property<DateTimeOffset>("InLineUntil")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("in_line_until");
+
+                b.Property<bool>("IsAdult")
+                    .HasColumnType("boolean")
+                    .HasColumnName("is_adult");
+
+                b.Property<bool>("IsLooking")
+                    .HasColumnType("boolean")
+                    .HasColumnName("is_looking");
+
+                b.Property<int>("Languages")
+                    .HasColumnType("integer")
+                    .HasColumnName("languages");
+
+                b.Property<string>("Level")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("level");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("name");
+
+                b.Property<bool>("TakesQuestions")
+                    .HasColumnType("boolean")
+                    .HasColumnName("takes_questions");
+
+                b.Property<string>("TimeZone")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("time_zone");
+
+                b.Property<string>("Turns")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("turns");
+
+                b.Property<DateTimeOffset?>("WaitsSince")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("waits_since");
+
+                b.Property<string>("Wish")
+                    .HasColumnType("text")
+                    .HasColumnName("wish");
+
+                b.HasKey("UserId")
+                    .HasName("pk_partners");
+
+                b.HasIndex("ActiveUntil")
+                    .HasDatabaseName("ix_partners_active_until");
+
+                b.HasIndex("CalendarKey")
+                    .IsUnique()
+                    .HasDatabaseName("ix_partners_calendar_key");
+
+                b.HasIndex("InLineUntil")
+                    .HasDatabaseName("ix_partners_in_line_until");
+
+                b.ToTable("partners");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.ProblemReportRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<DateTimeOffset>("At")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("at");
+
+                b.Property<DateTimeOffset?>("ClosedAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("closed_at");
+
+                b.Property<string>("Item")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("item");
+
+                b.Property<string>("Kind")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("kind");
+
+                b.Property<string>("Text")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("text");
+
+                b.HasKey("Id")
+                    .HasName("pk_problem_reports");
+
+                b.HasIndex("ClosedAt", "Item", "At")
+                    .HasDatabaseName("ix_problem_reports_closed_at_item_at");
+
+                b.ToTable("problem_reports");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.QuestionRatingRow", b =>
+            {
+                b.Property<string>("QuestionId")
+                    .HasColumnType("text")
+                    .HasColumnName("question_id");
+
+                b.Property<double>("Deviation")
+                    .HasColumnType("double precision")
+                    .HasColumnName("deviation");
+
+                b.Property<double>("Value")
+                    .HasColumnType("double precision")
+                    .HasColumnName("value");
+
+                b.Property<double>("Volatility")
+                    .HasColumnType("double precision")
+                    .HasColumnName("volatility");
+
+                b.HasKey("QuestionId")
+                    .HasName("pk_question_ratings");
+
+                b.ToTable("question_ratings");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.QuestionSetRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<string>("AdvanceMessage")
+                    .HasColumnType("text")
+                    .HasColumnName("advance_message");
+
+                b.Property<DateTimeOffset>("ChangedAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("changed_at");
+
+                b.Property<Guid?>("ChangedBy")
+                    .HasColumnType("uuid")
+                    .HasColumnName("changed_by");
+
+                b.Property<string>("DeclineMessage")
+                    .HasColumnType("text")
+                    .HasColumnName("decline_message");
+
+                b.Property<string>("Draft")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("draft");
+
+                b.Property<bool>("IsArchived")
+                    .HasColumnType("boolean")
+                    .HasColumnName("is_archived");
+
+                b.Property<bool>("IsInReview")
+                    .HasColumnType("boolean")
+                    .HasColumnName("is_in_review");
+
+                b.Property<Guid>("OrganizationId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("organization_id");
+
+                b.Property<string>("RequestedUpdate")
+                    .HasColumnType("text")
+                    .HasColumnName("requested_update");
+
+                b.Property<string>("Title")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("title");
+
+                b.HasKey("Id")
+                    .HasName("pk_question_sets");
+
+                b.HasIndex("OrganizationId", "Id")
+                    .HasDatabaseName("ix_question_sets_organization_id_id");
+
+                b.ToTable("question_sets");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.ReportLinkRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<Guid>("AssessmentId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("assessment_id");
+
+                b.Property<DateTimeOffset>("ExpiresAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("expires_at");
+
+                b.Property<string>("KeyHash")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("key_hash");
+
+                b.HasKey("Id")
+                    .HasName("pk_report_links");
+
+                b.HasIndex("AssessmentId")
+                    .HasDatabaseName("ix_report_links_assessment_id");
+
+                b.HasIndex("KeyHash")
+                    .IsUnique()
+                    .HasDatabaseName("ix_report_links_key_hash");
+
+                b.ToTable("report_links");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.ReviewRow", b =>
+            {
+                b.Property<Guid>("CandidateId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("candidate_id");
+
+                b.Property<Guid>("ReviewerId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("reviewer_id");
+
+                b.Property<DateTimeOffset>("At")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("at");
+
+                b.Property<string>("Comment")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("comment");
+
+                b.Property<string>("Marks")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("marks");
+
+                b.HasKey("CandidateId", "ReviewerId")
+                    .HasName("pk_reviews");
+
+                b.HasIndex("At")
+                    .HasDatabaseName("ix_reviews_at");
+
+                b.ToTable("reviews");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.ScorecardRow", b =>
+            {
+                b.Property<Guid>("InterviewId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("interview_id");
+
+                b.Property<Guid>("MemberId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("member_id");
+
+                b.Property<DateTimeOffset?>("AmendedAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("amended_at");
+
+                b.Property<int>("AmendmentCount")
+                    .HasColumnType("integer")
+                    .HasColumnName("amendment_count");
+
+                b.Property<DateTimeOffset>("At")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("at");
+
+                b.Property<string>("Content")
+                    .HasColumnType("text")
+                    .HasColumnName("content");
+
+                b.Property<int?>("FirstRecommendation")
+                    .HasColumnType("integer")
+                    .HasColumnName("first_recommendation");
+
+                b.HasKey("InterviewId", "MemberId")
+                    .HasName("pk_scorecards");
+
+                b.ToTable("scorecards");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.SessionItemRow", b =>
+            {
+                b.Property<Guid>("SessionId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("session_id");
+
+                b.Property<int>("Place")
+                    .HasColumnType("integer")
+                    .HasColumnName("place");
+
+                b.Property<string>("ContentHash")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("content_hash");
+
+                b.Property<string>("Draft")
+                    .HasColumnType("text")
+                    .HasColumnName("draft");
+
+                b.Property<int?>("DraftLateSeconds")
+                    .HasColumnType("integer")
+                    .HasColumnName("draft_late_seconds");
+
+                b.Property<int>("DraftNumber")
+                    .HasColumnType("integer")
+                    .HasColumnName("draft_number");
+
+                b.Property<string>("FailedCode")
+                    .HasColumnType("text")
+                    .HasColumnName("failed_code");
+
+                b.Property<int>("Hints")
+                    .HasColumnType("integer")
+                    .HasColumnName("hints");
+
+                b.Property<bool>("IsFlagged")
+                    .HasColumnType("boolean")
+                    .HasColumnName("is_flagged");
+
+                b.Property<bool>("IsShown")
+                    .HasColumnType("boolean")
+                    .HasColumnName("is_shown");
+
+                b.Property<string>("PassingCode")
+                    .HasColumnType("text")
+                    .HasColumnName("passing_code");
+
+                b.Property<string>("QuestionId")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("question_id");
+
+                b.Property<string>("Reason")
+                    .HasColumnType("text")
+                    .HasColumnName("reason");
+
+                b.Property<string>("Section")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("section");
+
+                b.Property<string>("SectionTitle")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("section_title");
+
+                b.Property<long>("Seed")
+                    .HasColumnType("bigint")
+                    .HasColumnName("seed");
+
+                b.Property<int?>("SetRow")
+                    .HasColumnType("integer")
+                    .HasColumnName("set_row");
+
+                b.HasKey("SessionId", "Place")
+                    .HasName("pk_session_items");
+
+                b.ToTable("session_items");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.SessionRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<bool>("AsksCertainty")
+                    .HasColumnType("boolean")
+                    .HasColumnName("asks_certainty");
+
+                b.Property<string>("CompensatedOutages")
+                    .HasColumnType("text")
+                    .HasColumnName("compensated_outages");
+
+                b.Property<DateTimeOffset?>("Deadline")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("deadline");
+
+                b.Property<DateTimeOffset?>("FinishedAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("finished_at");
+
+                b.Property<string>("Mode")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("mode");
+
+                b.Property<int>("PausedSeconds")
+                    .HasColumnType("integer")
+                    .HasColumnName("paused_seconds");
+
+                b.Property<int>("Position")
+                    .HasColumnType("integer")
+                    .HasColumnName("position");
+
+                b.Property<string>("Quiz")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("quiz");
+
+                b.Property<DateTimeOffset>("StartedAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("started_at");
+
+                b.Property<string>("Title")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("title");
+
+                b.Property<Guid>("UserId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("user_id");
+
+                b.Property<string>("Wishes")
+                    .HasColumnType("text")
+                    .HasColumnName("wishes");
+
+                b.HasKey("Id")
+                    .HasName("pk_sessions");
+
+                b.HasIndex("UserId", "FinishedAt")
+                    .HasDatabaseName("ix_sessions_user_id_finished_at");
+
+                b.HasIndex("UserId", "Mode")
+                    .HasDatabaseName("ix_sessions_user_id_mode");
+
+                b.HasIndex("Quiz", "FinishedAt", "Deadline")
+                    .HasDatabaseName("ix_sessions_quiz_finished_at_deadline")
+                    .HasFilter("deadline IS NOT NULL");
+
+                b.HasIndex("Quiz", "StartedAt", "Deadline")
+                    .HasDatabaseName("ix_sessions_quiz_started_at_deadline")
+                    .HasFilter("deadline IS NOT NULL");
+
+                b.HasIndex("Quiz", "UserId", "StartedAt")
+                    .HasDatabaseName("ix_sessions_quiz_user_id_started_at");
+
+                b.HasIndex("UserId", "StartedAt", "Id")
+                    .HasDatabaseName("ix_sessions_user_id_started_at_id");
+
+                b.ToTable("sessions");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.SetVersionRow", b =>
+            {
+                b.Property<Guid>("SetId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("set_id");
+
+                b.Property<int>("Number")
+                    .HasColumnType("integer")
+                    .HasColumnName("number");
+
+                b.Property<string>("Frozen")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("frozen");
+
+                b.Property<DateTimeOffset>("PublishedAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("published_at");
+
+                b.HasKey("SetId", "Number")
+                    .HasName("pk_set_versions");
+
+                b.ToTable("set_versions");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.SettingsRow", b =>
+            {
+                b.Property<Guid>("UserId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("user_id");
+
+                b.Property<DateTimeOffset>("RemindedAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("reminded_at");
+
+                b.Property<string>("Zones")
+                    .HasColumnType("text")
+                    .HasColumnName("zones");
+
+                b.ComplexProperty(typeof(Dictionary<string, object>), "Settings", "Interview.Data.Model.SettingsRow.Settings#LearnerSettings", b1 =>
+                    {
+                        b1.IsRequired();
+
+                        b1.Property<bool>("AsksCertainty")
+                            .HasColumnType("boolean")
+                            .HasColumnName("asks_certainty");
+
+                        b1.Property<int>("DailyQuestions")
+                            .HasColumnType("integer")
+                            .HasColumnName("daily_questions");
+
+                        b1.Property<double>("DesiredRetention")
+                            .HasColumnType("double precision")
+                            .HasColumnName("desired_retention");
+
+                        b1.Property<bool>("EmailsReviews")
+                            .HasColumnType("boolean")
+                            .HasColumnName("emails_reviews");
+
+                        b1.Property<bool>("IgnoresSingleKeys")
+                            .HasColumnType("boolean")
+                            .HasColumnName("ignores_single_keys");
+
+                        b1.Property<DateOnly?>("InterviewOn")
+                            .HasColumnType("date")
+                            .HasColumnName("interview_on");
+
+                        b1.Property<string>("Level")
+                            .HasColumnType("text")
+                            .HasColumnName("level");
+
+                        b1.Property<string>("Motion")
+                            .IsRequired()
+                            .HasColumnType("text")
+                            .HasColumnName("motion");
+
+                        b1.Property<string>("Theme")
+                            .IsRequired()
+                            .HasColumnType("text")
+                            .HasColumnName("theme");
+
+                        b1.Property<string>("TimeZone")
+                            .HasColumnType("text")
+                            .HasColumnName("time_zone");
+                    });
+
+                b.HasKey("UserId")
+                    .HasName("pk_settings");
+
+                b.HasIndex("RemindedAt")
+                    .HasDatabaseName("ix_settings_reminded_at")
+                    .HasFilter("emails_reviews");
+
+                b.ToTable("settings");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.ShortInterviewRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<string>("Answers")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("answers");
+
+                b.Property<DateTimeOffset>("ChangedAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("changed_at");
+
+                b.Property<string>("Curveball")
+                    .HasColumnType("text")
+                    .HasColumnName("curveball");
+
+                b.Property<DateOnly?>("FinishedOn")
+                    .HasColumnType("date")
+                    .HasColumnName("finished_on");
+
+                b.Property<int>("Number")
+                    .HasColumnType("integer")
+                    .HasColumnName("number");
+
+                b.Property<string>("Report")
+                    .HasColumnType("text")
+                    .HasColumnName("report");
+
+                b.Property<string>("Topic")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("topic");
+
+                b.Property<Guid>("UserId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("user_id");
+
+                b.Property<int>("Version")
+                    .HasColumnType("integer")
+                    .HasColumnName("version");
+
+                b.HasKey("Id")
+                    .HasName("pk_short_interviews");
+
+                b.HasIndex("UserId", "Topic", "Number")
+                    .HasDatabaseName("ix_short_interviews_user_id_topic_number");
+
+                b.ToTable("short_interviews");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.SignInRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<Guid>("AccountId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("account_id");
+
+                b.Property<DateTimeOffset>("At")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("at");
+
+                b.Property<string>("Browser")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("browser");
+
+                b.Property<string>("Domain")
+                    .HasColumnType("text")
+                    .HasColumnName("domain");
+
+                b.Property<string>("Provider")
+                    .HasColumnType("text")
+                    .HasColumnName("provider");
+
+                b.Property<DateTimeOffset>("SeenAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("seen_at");
+
+                b.Property<string>("Stamp")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("stamp");
+
+                b.HasKey("Id")
+                    .HasName("pk_sign_ins");
+
+                b.HasIndex("AccountId")
+                    .HasDatabaseName("ix_sign_ins_account_id");
+
+                b.ToTable("sign_ins");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.StudyPlanRow", b =>
+            {
+                b.Property<Guid>("UserId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("user_id");
+
+                b.Property<string>("CalendarKey")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("calendar_key");
+
+                b.Property<DateOnly>("First")
+                    .HasColumnType("date")
+                    .HasColumnName("first");
+
+                b.Property<Guid>("Id")
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<bool>("IsStopped")
+                    .HasColumnType("boolean")
+                    .HasColumnName("is_stopped");
+
+                b.Property<int?>("Minutes")
+                    .HasColumnType("integer")
+                    .HasColumnName("minutes");
+
+                b.Property<string>("Plan")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("plan");
+
+                b.Property<DateTimeOffset>("StartedAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("started_at");
+
+                b.Property<string>("Ticks")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("ticks");
+
+                b.Property<string>("TimeZone")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("time_zone");
+
+                b.Property<DateOnly?>("Until")
+                    .HasColumnType("date")
+                    .HasColumnName("until");
+
+                b.Property<int>("Week")
+                    .HasColumnType("integer")
+                    .HasColumnName("week");
+
+                b.HasKey("UserId")
+                    .HasName("pk_study_plans");
+
+                b.HasIndex("CalendarKey")
+                    .IsUnique()
+                    .HasDatabaseName("ix_study_plans_calendar_key");
+
+                b.ToTable("study_plans");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.TakeRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<DateTimeOffset>("At")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("at");
+
+                b.Property<bool>("Counts")
+                    .HasColumnType("boolean")
+                    .HasColumnName("counts");
+
+                b.Property<DateOnly>("Day")
+                    .HasColumnType("date")
+                    .HasColumnName("day");
+
+                b.Property<string>("Events")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("events");
+
+                b.Property<bool?>("Held")
+                    .HasColumnType("boolean")
+                    .HasColumnName("held");
+
+                b.Property<int>("Number")
+                    .HasColumnType("integer")
+                    .HasColumnName("number");
+
+                b.Property<int>("Points")
+                    .HasColumnType("integer")
+                    .HasColumnName("points");
+
+                b.Property<int?>("Said")
+                    .HasColumnType("integer")
+                    .HasColumnName("said");
+
+                b.Property<string>("Script")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("script");
+
+                b.Property<string>("Situation")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("situation");
+
+                b.Property<string>("Topic")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("topic");
+
+                b.Property<Guid>("UserId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("user_id");
+
+                b.Property<bool>("WasRun")
+                    .HasColumnType("boolean")
+                    .HasColumnName("was_run");
+
+                b.HasKey("Id")
+                    .HasName("pk_takes");
+
+                b.HasIndex("UserId", "Topic")
+                    .HasDatabaseName("ix_takes_user_id_topic");
+
+                b.ToTable("takes");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.UserActRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<string>("Act")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("act");
+
+                b.Property<DateTimeOffset>("At")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("at");
+
+                b.Property<Guid?>("By")
+                    .HasColumnType("uuid")
+                    .HasColumnName("by");
+
+                b.Property<Guid>("Subject")
+                    .HasColumnType("uuid")
+                    .HasColumnName("subject");
+
+                b.HasKey("Id")
+                    .HasName("pk_user_acts");
+
+                b.HasIndex("Subject", "Id")
+                    .HasDatabaseName("ix_user_acts_subject_id");
+
+                b.ToTable("user_acts");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.UserRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<Guid?>("AnswerRevision")
+                    .HasColumnType("uuid")
+                    .HasColumnName("answer_revision");
+
+                b.Property<DateTimeOffset>("CreatedAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("created_at");
+
+                b.Property<Guid?>("Revision")
+                    .HasColumnType("uuid")
+                    .HasColumnName("revision");
+
+                b.HasKey("Id")
+                    .HasName("pk_users");
+
+                b.ToTable("users");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.WebhookRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<string>("Address")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("address");
+
+                b.Property<DateTimeOffset>("CreatedAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("created_at");
+
+                b.Property<Guid>("OrganizationId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("organization_id");
+
+                b.Property<string>("Secret")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("secret");
+
+                b.Property<string>("Tracker")
+                    .HasColumnType("text")
+                    .HasColumnName("tracker");
+
+                b.HasKey("Id")
+                    .HasName("pk_webhooks");
+
+                b.HasIndex("OrganizationId")
+                    .HasDatabaseName("ix_webhooks_organization_id");
+
+                b.ToTable("webhooks");
+            });
+
+        modelBuilder.Entity("Microsoft.AspNetCore.DataProtection.EntityFrameworkCore.DataProtectionKey", b =>
+            {
+                var id = b.Property<int>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("integer")
+                    .HasColumnName("id");
+
+                NpgsqlPropertyBuilderExtensions.UseIdentityByDefaultColumn(id);
+
+                b.Property<string>("FriendlyName")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("name");
+
+                b.Property<string>("Xml")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("xml");
+
+                b.HasKey("Id")
+                    .HasName("pk_data_protection_keys");
+
+                b.ToTable("data_protection_keys");
+            });
+
+        modelBuilder.Entity("Microsoft.AspNetCore.Identity.IdentityUserLogin<System.Guid>", b =>
+            {
+                b.Property<string>("LoginProvider")
+                    .HasColumnType("text")
+                    .HasColumnName("login_provider");
+
+                b.Property<string>("ProviderKey")
+                    .HasColumnType("text")
+                    .HasColumnName("provider_key");
+
+                b.Property<string>("ProviderDisplayName")
+                    .HasColumnType("text")
+                    .HasColumnName("provider_display_name");
+
+                b.Property<Guid>("UserId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("user_id");
+
+                b.HasKey("LoginProvider", "ProviderKey")
+                    .HasName("pk_account_logins");
+
+                b.HasIndex("UserId")
+                    .HasDatabaseName("ix_account_logins_user_id");
+
+                b.ToTable("account_logins");
+            });
+
+        modelBuilder.Entity("Microsoft.AspNetCore.Identity.IdentityUserPasskey<System.Guid>", b =>
+            {
+                b.Property<byte[]>("CredentialId")
+                    .HasColumnType("bytea")
+                    .HasColumnName("credential_id");
+
+                b.Property<Guid>("UserId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("user_id");
+
+                b.HasKey("CredentialId")
+                    .HasName("pk_account_passkeys");
+
+                b.HasIndex("UserId")
+                    .HasDatabaseName("ix_account_passkeys_user_id");
+
+                b.ToTable("account_passkeys");
+            });
+
+        modelBuilder.Entity("Microsoft.AspNetCore.Identity.IdentityUserToken<System.Guid>", b =>
+            {
+                b.Property<Guid>("UserId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("user_id");
+
+                b.Property<string>("LoginProvider")
+                    .HasColumnType("text")
+                    .HasColumnName("login_provider");
+
+                b.Property<string>("Name")
+                    .HasColumnType("text")
+                    .HasColumnName("name");
+
+                b.Property<string>("Value")
+                    .HasColumnType("text")
+                    .HasColumnName("value");
+
+                b.HasKey("UserId", "LoginProvider", "Name")
+                    .HasName("pk_account_tokens");
+
+                b.ToTable("account_tokens");
+            });
+
+        modelBuilder.Entity("Interview.Data.Accounts.Account", b =>
+            {
+                b.HasOne("Interview.Data.Model.UserRow", null)
+                    .WithOne()
+                    .HasForeignKey("Interview.Data.Accounts.Account", "Id")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .IsRequired()
+                    .HasConstraintName("fk_accounts_users_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.ApiAnswerRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                    .WithMany()
+                    .HasForeignKey("OrganizationId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_api_answers_organizations_organization_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.ApiKeyRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                    .WithMany()
+                    .HasForeignKey("OrganizationId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_api_keys_organizations_organization_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.AssessmentRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                    .WithMany()
+                    .HasForeignKey("OrganizationId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_assessments_organizations_organization_id");
+
+                b.HasOne("Interview.Data.Model.SetVersionRow", null)
+                    .WithMany()
+                    .HasForeignKey("SetId", "Version")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .IsRequired()
+                    .HasConstraintName("fk_assessments_set_versions_set_id_version");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.AttemptRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.ContentRow", null)
+                    .WithMany()
+                    .HasForeignKey("ContentHash")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .IsRequired()
+                    .HasConstraintName("fk_attempts_contents_content_hash");
+
+                b.HasOne("Interview.Data.Model.UserRow", null)
+                    .WithMany()
+                    .HasForeignKey("UserId")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .IsRequired()
+                    .HasConstraintName("fk_attempts_users_user_id");
+
+                b.HasOne("Interview.Data.Model.SessionItemRow", null)
+                    .WithMany()
+                    .HasForeignKey("SessionId", "Place")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .HasConstraintName("fk_attempts_session_items_session_id_place");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.AuditEntryRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                    .WithMany()
+                    .HasForeignKey("OrganizationId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_audit_entries_organizations_organization_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.CandidateInterviewRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.CandidateRow", null)
+                    .WithMany()
+                    .HasForeignKey("CandidateId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_candidate_interviews_candidates_candidate_id");
+
+                b.HasOne("Interview.Data.Model.MockSessionRow", null)
+                    .WithMany()
+                    .HasForeignKey("SessionId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_candidate_interviews_mock_sessions_session_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.CandidateLinkRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.CandidateRow", null)
+                    .WithMany()
+                    .HasForeignKey("CandidateId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_candidate_links_candidates_candidate_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.CandidateRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.AssessmentRow", null)
+                    .WithMany()
+                    .HasForeignKey("AssessmentId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_candidates_assessments_assessment_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.CorrectionRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.AssessmentRow", null)
+                    .WithMany()
+                    .HasForeignKey("AssessmentId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_corrections_assessments_assessment_id");
+
+                b.HasOne("Interview.Data.Model.ContentRow", null)
+                    .WithMany()
+                    .HasForeignKey("CorrectedHash")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .IsRequired()
+                    .HasConstraintName("fk_corrections_contents_corrected_hash");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.DecisionRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.CandidateRow", null)
+                    .WithMany()
+                    .HasForeignKey("CandidateId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_decisions_candidates_candidate_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.DeliveryRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.WebhookRow", null)
+                    .WithMany()
+                    .HasForeignKey("WebhookId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_deliveries_webhooks_webhook_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.DraftRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.UserRow", null)
+                    .WithMany()
+                    .HasForeignKey("UserId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_drafts_users_user_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.EmailRow", b =>
+            {
+                b.HasOne("Interview.Data.Accounts.Account", null)
+                    .WithMany()
+                    .HasForeignKey("AccountId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .HasConstraintName("fk_emails_accounts_account_id");
+
+                b.HasOne("Interview.Data.Model.CandidateRow", null)
+                    .WithMany()
+                    .HasForeignKey("CandidateId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .HasConstraintName("fk_emails_candidates_candidate_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.EstimateRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.AssessmentRow", null)
+                    .WithMany()
+                    .HasForeignKey("AssessmentId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_estimates_assessments_assessment_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.EvidenceRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.CandidateRow", null)
+                    .WithMany()
+                    .HasForeignKey("CandidateId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_evidence_candidates_candidate_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.GroupCountRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.AssessmentRow", null)
+                    .WithMany()
+                    .HasForeignKey("AssessmentId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_group_counts_assessments_assessment_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.InterviewBoardRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.LiveInterviewRow", null)
+                    .WithMany()
+                    .HasForeignKey("InterviewId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_interview_boards_live_interviews_interview_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.InterviewDecisionRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.LiveInterviewRow", null)
+                    .WithMany()
+                    .HasForeignKey("InterviewId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_interview_decisions_live_interviews_interview_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.ItemEventRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                    .WithMany()
+                    .HasForeignKey("OrganizationId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_item_events_organizations_organization_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.JoinRuleRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                    .WithMany()
+                    .HasForeignKey("OrganizationId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_join_rules_organizations_organization_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.KeptItemRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.UserRow", null)
+                    .WithMany()
+                    .HasForeignKey("UserId")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .IsRequired()
+                    .HasConstraintName("fk_kept_items_users_user_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.LiveInterviewRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.CandidateRow", null)
+                    .WithMany()
+                    .HasForeignKey("CandidateId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_live_interviews_candidates_candidate_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.MarkerRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.AssessmentRow", null)
+                    .WithMany()
+                    .HasForeignKey("AssessmentId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_markers_assessments_assessment_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.MatchSeatRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.MatchRow", "Match")
+                    .WithMany("Seats")
+                    .HasForeignKey("MatchId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_match_seats_matches_match_id");
+
+                b.HasOne("Interview.Data.Model.UserRow", null)
+                    .WithMany()
+                    .HasForeignKey("UserId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_match_seats_users_user_id");
+
+                b.Navigation("Match");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.MemberInvitationRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                    .WithMany()
+                    .HasForeignKey("OrganizationId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_member_invitations_organizations_organization_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.MemberRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                    .WithMany()
+                    .HasForeignKey("OrganizationId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_members_organizations_organization_id");
+
+                b.HasOne("Interview.Data.Model.UserRow", null)
+                    .WithMany()
+                    .HasForeignKey("UserId")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .IsRequired()
+                    .HasConstraintName("fk_members_users_user_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.MockEventRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.MockSessionRow", null)
+                    .WithMany()
+                    .HasForeignKey("SessionId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_mock_events_mock_sessions_session_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.MockPaperRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.MockSessionRow", null)
+                    .WithMany()
+                    .HasForeignKey("SessionId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_mock_papers_mock_sessions_session_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.MockSessionRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.UserRow", null)
+                    .WithMany()
+                    .HasForeignKey("CandidateId")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .HasConstraintName("fk_mock_sessions_users_candidate_id");
+
+                b.HasOne("Interview.Data.Model.UserRow", null)
+                    .WithMany()
+                    .HasForeignKey("InterviewerId")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .HasConstraintName("fk_mock_sessions_users_interviewer_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.MockVersionRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.MockSessionRow", null)
+                    .WithMany()
+                    .HasForeignKey("SessionId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_mock_versions_mock_sessions_session_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.NoticeRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.MemberRow", null)
+                    .WithMany()
+                    .HasForeignKey("OrganizationId", "UserId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_notices_members_organization_id_user_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.PanelMemberRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.LiveInterviewRow", null)
+                    .WithMany()
+                    .HasForeignKey("InterviewId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_panel_members_live_interviews_interview_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.PartnerRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.UserRow", null)
+                    .WithOne()
+                    .HasForeignKey("Interview.Data.Model.PartnerRow", "UserId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_partners_users_user_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.QuestionSetRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                    .WithMany()
+                    .HasForeignKey("OrganizationId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_question_sets_organizations_organization_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.ReportLinkRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.AssessmentRow", null)
+                    .WithMany()
+                    .HasForeignKey("AssessmentId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_report_links_assessments_assessment_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.ReviewRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.CandidateRow", null)
+                    .WithMany()
+                    .HasForeignKey("CandidateId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_reviews_candidates_candidate_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.ScorecardRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.LiveInterviewRow", null)
+                    .WithMany()
+                    .HasForeignKey("InterviewId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_scorecards_live_interviews_interview_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.SessionItemRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.ContentRow", null)
+                    .WithMany()
+                    .HasForeignKey("ContentHash")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .IsRequired()
+                    .HasConstraintName("fk_session_items_contents_content_hash");
+
+                b.HasOne("Interview.Data.Model.SessionRow", null)
+                    .WithMany()
+                    .HasForeignKey("SessionId")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .IsRequired()
+                    .HasConstraintName("fk_session_items_sessions_session_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.SessionRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.UserRow", null)
+                    .WithMany()
+                    .HasForeignKey("UserId")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .IsRequired()
+                    .HasConstraintName("fk_sessions_users_user_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.SetVersionRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.QuestionSetRow", null)
+                    .WithMany()
+                    .HasForeignKey("SetId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_set_versions_question_sets_set_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.SettingsRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.UserRow", null)
+                    .WithOne()
+                    .HasForeignKey("Interview.Data.Model.SettingsRow", "UserId")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .IsRequired()
+                    .HasConstraintName("fk_settings_users_user_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.ShortInterviewRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.UserRow", null)
+                    .WithMany()
+                    .HasForeignKey("UserId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_short_interviews_users_user_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.SignInRow", b =>
+            {
+                b.HasOne("Interview.Data.Accounts.Account", null)
+                    .WithMany()
+                    .HasForeignKey("AccountId")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .IsRequired()
+                    .HasConstraintName("fk_sign_ins_accounts_account_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.StudyPlanRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.UserRow", null)
+                    .WithOne()
+                    .HasForeignKey("Interview.Data.Model.StudyPlanRow", "UserId")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .IsRequired()
+                    .HasConstraintName("fk_study_plans_users_user_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.TakeRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.UserRow", null)
+                    .WithMany()
+                    .HasForeignKey("UserId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_takes_users_user_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.WebhookRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                    .WithMany()
+                    .HasForeignKey("OrganizationId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_webhooks_organizations_organization_id");
+            });
+
+        modelBuilder.Entity("Microsoft.AspNetCore.Identity.IdentityUserLogin<System.Guid>", b =>
+            {
+                b.HasOne("Interview.Data.Accounts.Account", null)
+                    .WithMany()
+                    .HasForeignKey("UserId")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .IsRequired()
+                    .HasConstraintName("fk_account_logins_accounts_user_id");
+            });
+
+        modelBuilder.Entity("Microsoft.AspNetCore.Identity.IdentityUserPasskey<System.Guid>", b =>
+            {
+                b.HasOne("Interview.Data.Accounts.Account", null)
+                    .WithMany()
+                    .HasForeignKey("UserId")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .IsRequired()
+                    .HasConstraintName("fk_account_passkeys_accounts_user_id");
+
+                b.OwnsOne("Microsoft.AspNetCore.Identity.IdentityPasskeyData", "Data", b1 =>
+                    {
+                        b1.Property<byte[]>("IdentityUserPasskeyCredentialId");
+
+                        b1.Property<byte[]>("Aaguid");
+
+                        b1.Property<byte[]>("AttestationObject")
+                            .IsRequired();
+
+                        b1.Property<byte[]>("ClientDataJson")
+                            .IsRequired();
+
+                        b1.Property<DateTimeOffset>("CreatedAt");
+
+                        b1.Property<bool>("IsBackedUp");
+
+                        b1.Property<bool>("IsBackupEligible");
+
+                        b1.Property<bool>("IsUserVerified");
+
+                        b1.Property<string>("Name");
+
+                        b1.Property<byte[]>("PublicKey")
+                            .IsRequired();
+
+                        b1.Property<long>("SignCount");
+
+                        b1.PrimitiveCollection<string>("Transports");
+
+                        b1.HasKey("IdentityUserPasskeyCredentialId");
+
+                        b1.ToTable("account_passkeys");
+
+                        b1
+                            .ToJson("data")
+                            .HasColumnType("jsonb");
+
+                        b1.WithOwner()
+                            .HasForeignKey("IdentityUserPasskeyCredentialId");
+                    });
+
+                b.Navigation("Data")
+                    .IsRequired();
+            });
+
+        modelBuilder.Entity("Microsoft.AspNetCore.Identity.IdentityUserToken<System.Guid>", b =>
+            {
+                b.HasOne("Interview.Data.Accounts.Account", null)
+                    .WithMany()
+                    .HasForeignKey("UserId")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .IsRequired()
+                    .HasConstraintName("fk_account_tokens_accounts_user_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.MatchRow", b =>
+            {
+                b.Navigation("Seats");
+            });
 #pragma warning restore 612, 618
-        }
     }
 }

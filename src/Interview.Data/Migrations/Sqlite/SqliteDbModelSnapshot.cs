@@ -8,3658 +8,3750 @@ using Microsoft.EntityFrameworkCore.Storage.ValueConversion;
 
 #nullable disable
 
-namespace Interview.Data.Migrations.Sqlite
+namespace Interview.Data.Migrations.Sqlite;
+
+[DbContext(typeof(SqliteDb))]
+partial class SqliteDbModelSnapshot : ModelSnapshot
 {
-    [DbContext(typeof(SqliteDb))]
-    partial class SqliteDbModelSnapshot : ModelSnapshot
+    // If you encounter a merge conflict in the line below, it means you need to
+    // discard one of the migration branches and recreate its migrations on top of
+    // the other branch. See https://aka.ms/efcore-docs-migrations-conflicts for more info.
+    public override string LastMigrationId => "20270108110533_Format9";
+
+    protected override void BuildModel(ModelBuilder modelBuilder)
     {
-        protected override void BuildModel(ModelBuilder modelBuilder)
-        {
 #pragma warning disable 612, 618
-            modelBuilder.HasAnnotation("ProductVersion", "10.0.15");
-
-            modelBuilder.Entity("Interview.Data.Accounts.Account", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<int>("AccessFailedCount")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("access_failed_count");
-
-                    b.Property<long?>("BlockedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("blocked_at");
-
-                    b.Property<string>("ConcurrencyStamp")
-                        .IsConcurrencyToken()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("concurrency_stamp");
-
-                    b.Property<string>("Email")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("email");
-
-                    b.Property<bool>("EmailConfirmed")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("email_confirmed");
-
-                    b.Property<bool>("IsOperator")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("is_operator");
-
-                    b.Property<bool>("LockoutEnabled")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("lockout_enabled");
-
-                    b.Property<long?>("LockoutEnd")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("lockout_end");
-
-                    b.Property<string>("NormalizedEmail")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("normalized_email");
-
-                    b.Property<string>("PasswordHash")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("password_hash");
-
-                    b.Property<string>("SecurityStamp")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("security_stamp");
-
-                    b.Property<long?>("SeenAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("seen_at");
-
-                    b.Property<bool>("TwoFactorEnabled")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("two_factor_enabled");
-
-                    b.HasKey("Id")
-                        .HasName("pk_accounts");
-
-                    b.HasIndex("IsOperator")
-                        .HasDatabaseName("ix_accounts_is_operator")
-                        .HasFilter("is_operator");
-
-                    b.HasIndex("NormalizedEmail")
-                        .IsUnique()
-                        .HasDatabaseName("ix_accounts_normalized_email");
-
-                    b.ToTable("accounts");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.AnnouncementRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<long>("EndsAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("ends_at");
-
-                    b.Property<string>("Text")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("text");
-
-                    b.HasKey("Id")
-                        .HasName("pk_announcements");
-
-                    b.ToTable("announcements");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.ApiAnswerRow", b =>
-                {
-                    b.Property<Guid>("By")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("by");
-
-                    b.Property<string>("RequestHash")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("request_hash");
-
-                    b.Property<byte[]>("Answer")
-                        .IsRequired()
-                        .HasColumnType("BLOB")
-                        .HasColumnName("answer");
-
-                    b.Property<long>("At")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("at");
-
-                    b.Property<Guid>("OrganizationId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("organization_id");
-
-                    b.HasKey("By", "RequestHash")
-                        .HasName("pk_api_answers");
-
-                    b.ToTable("api_answers");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.ApiKeyRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<long>("CreatedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("created_at");
-
-                    b.Property<string>("KeyHash")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("key_hash");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("name");
-
-                    b.Property<Guid>("OrganizationId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("organization_id");
-
-                    b.Property<string>("Scopes")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("scopes");
-
-                    b.HasKey("Id")
-                        .HasName("pk_api_keys");
-
-                    b.HasIndex("KeyHash")
-                        .IsUnique()
-                        .HasDatabaseName("ix_api_keys_key_hash");
-
-                    b.HasIndex("OrganizationId")
-                        .HasDatabaseName("ix_api_keys_organization_id");
-
-                    b.ToTable("api_keys");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.AppliedUpgradeRow", b =>
-                {
-                    b.Property<int>("Step")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("step");
-
-                    b.HasKey("Step")
-                        .HasName("pk_applied_upgrades");
-
-                    b.ToTable("applied_upgrades");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.AssessmentRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<string>("AdvanceMessage")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("advance_message");
-
-                    b.Property<string>("DeclineMessage")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("decline_message");
-
-                    b.Property<long?>("DeletionWarnedOf")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("deletion_warned_of");
-
-                    b.Property<bool>("HasOneReviewer")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("has_one_reviewer");
-
-                    b.Property<bool>("IsClosed")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("is_closed");
-
-                    b.Property<bool>("IsInterviewOnly")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("is_interview_only");
-
-                    b.Property<string>("OpenKeyHash")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("open_key_hash");
-
-                    b.Property<int>("OpenMost")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("open_most");
-
-                    b.Property<Guid>("OrganizationId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("organization_id");
-
-                    b.Property<double?>("PassingScore")
-                        .HasColumnType("REAL")
-                        .HasColumnName("passing_score");
-
-                    b.Property<Guid?>("ReplacedBy")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("replaced_by");
-
-                    b.Property<Guid>("SetId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("set_id");
-
-                    b.Property<int?>("UpdatedVersion")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("updated_version");
-
-                    b.Property<int>("Version")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("version");
-
-                    b.Property<string>("VersionMap")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("version_map");
-
-                    b.ComplexProperty(typeof(Dictionary<string, object>), "Terms", "Interview.Data.Model.AssessmentRow.Terms#AssessmentTerms", b1 =>
-                        {
-                            b1.IsRequired();
-
-                            b1.Property<long>("ClosesAt")
-                                .HasColumnType("INTEGER")
-                                .HasColumnName("closes_at");
-
-                            b1.Property<string>("ContactEmail")
-                                .IsRequired()
-                                .HasColumnType("TEXT")
-                                .HasColumnName("contact_email");
-
-                            b1.Property<string>("ContactName")
-                                .IsRequired()
-                                .HasColumnType("TEXT")
-                                .HasColumnName("contact_name");
-
-                            b1.Property<int?>("DaysToStart")
-                                .HasColumnType("INTEGER")
-                                .HasColumnName("days_to_start");
-
-                            b1.Property<string>("EmailText")
-                                .IsRequired()
-                                .HasColumnType("TEXT")
-                                .HasColumnName("email_text");
-
-                            b1.Property<int>("ExtraPercentMost")
-                                .HasColumnType("INTEGER")
-                                .HasColumnName("extra_percent_most");
-
-                            b1.Property<string>("Help")
-                                .HasColumnType("TEXT")
-                                .HasColumnName("help");
-
-                            b1.Property<long>("KeepUntil")
-                                .HasColumnType("INTEGER")
-                                .HasColumnName("keep_until");
-
-                            b1.Property<int>("Minutes")
-                                .HasColumnType("INTEGER")
-                                .HasColumnName("minutes");
-
-                            b1.Property<long>("OpensAt")
-                                .HasColumnType("INTEGER")
-                                .HasColumnName("opens_at");
-
-                            b1.Property<bool>("RecordsFocus")
-                                .HasColumnType("INTEGER")
-                                .HasColumnName("records_focus");
-
-                            b1.Property<bool>("RecordsPastes")
-                                .HasColumnType("INTEGER")
-                                .HasColumnName("records_pastes");
-
-                            b1.Property<bool>("Reminds")
-                                .HasColumnType("INTEGER")
-                                .HasColumnName("reminds");
-
-                            b1.Property<string>("Shows")
-                                .IsRequired()
-                                .HasColumnType("TEXT")
-                                .HasColumnName("shows");
-
-                            b1.Property<bool>("SkipsDemographicSurvey")
-                                .HasColumnType("INTEGER")
-                                .HasColumnName("skips_demographic_survey");
-
-                            b1.Property<string>("TimeZone")
-                                .HasColumnType("TEXT")
-                                .HasColumnName("time_zone");
-
-                            b1.Property<string>("Title")
-                                .IsRequired()
-                                .HasColumnType("TEXT")
-                                .HasColumnName("title");
-
-                            b1.Property<string>("Welcome")
-                                .IsRequired()
-                                .HasColumnType("TEXT")
-                                .HasColumnName("welcome");
-                        });
-
-                    b.HasKey("Id")
-                        .HasName("pk_assessments");
-
-                    b.HasIndex("OpenKeyHash")
-                        .IsUnique()
-                        .HasDatabaseName("ix_assessments_open_key_hash");
-
-                    b.HasIndex("OrganizationId", "Id")
-                        .HasDatabaseName("ix_assessments_organization_id_id");
-
-                    b.ToTable("assessments");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.AttemptRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<long>("At")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("at");
-
-                    b.Property<int?>("Certainty")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("certainty");
-
-                    b.Property<string>("ContentHash")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("content_hash");
-
-                    b.Property<int>("Hints")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("hints");
-
-                    b.Property<bool>("MovesSchedule")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("moves_schedule");
-
-                    b.Property<int?>("Place")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("place");
-
-                    b.Property<string>("QuestionId")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("question_id");
-
-                    b.Property<string>("Reread")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("reread");
-
-                    b.Property<string>("Response")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("response");
-
-                    b.Property<double>("Score")
-                        .HasColumnType("REAL")
-                        .HasColumnName("score");
-
-                    b.Property<long>("Seed")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("seed");
-
-                    b.Property<Guid?>("SessionId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("session_id");
-
-                    b.Property<int?>("TookMs")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("took_ms");
-
-                    b.Property<int>("Try")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("try");
-
-                    b.Property<Guid>("UserId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("user_id");
-
-                    b.Property<string>("Verdict")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("verdict");
-
-                    b.HasKey("Id")
-                        .HasName("pk_attempts");
-
-                    b.HasIndex("SessionId", "Place", "Try")
-                        .IsUnique()
-                        .HasDatabaseName("ix_attempts_session_id_place_try");
-
-                    b.HasIndex("UserId", "SessionId", "QuestionId")
-                        .HasDatabaseName("ix_attempts_user_id_session_id_question_id")
-                        .HasFilter("verdict IS NOT NULL");
-
-                    b.HasIndex("UserId", "At", "SessionId", "Place", "Try", "QuestionId", "Score", "Certainty", "TookMs", "MovesSchedule")
-                        .HasDatabaseName("ix_attempts_past");
-
-                    b.ToTable("attempts");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.AuditEntryRow", b =>
-                {
-                    b.Property<Guid>("OrganizationId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("organization_id");
-
-                    b.Property<Guid>("Id")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<string>("Act")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("act");
-
-                    b.Property<int?>("Affected")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("affected");
-
-                    b.Property<string>("After")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("after");
-
-                    b.Property<Guid?>("AssessmentId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("assessment_id");
-
-                    b.Property<long>("At")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("at");
-
-                    b.Property<string>("Before")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("before");
-
-                    b.Property<Guid>("By")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("by");
-
-                    b.Property<int?>("CandidateNumber")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("candidate_number");
-
-                    b.Property<string>("Detail")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("detail");
-
-                    b.Property<string>("Reason")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("reason");
-
-                    b.Property<Guid>("Subject")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("subject");
-
-                    b.HasKey("OrganizationId", "Id")
-                        .HasName("pk_audit_entries");
-
-                    b.HasIndex("AssessmentId", "At")
-                        .HasDatabaseName("ix_audit_entries_assessment_id_at");
-
-                    b.HasIndex("AssessmentId", "CandidateNumber")
-                        .HasDatabaseName("ix_audit_entries_assessment_id_candidate_number");
-
-                    b.ToTable("audit_entries");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.CandidateInterviewRow", b =>
-                {
-                    b.Property<Guid>("CandidateId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("candidate_id");
-
-                    b.Property<Guid>("SessionId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("session_id");
-
-                    b.Property<Guid>("InterviewerId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("interviewer_id");
-
-                    b.Property<string>("Notes")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("notes");
-
-                    b.Property<string>("OpenerMarks")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("opener_marks");
-
-                    b.HasKey("CandidateId", "SessionId")
-                        .HasName("pk_candidate_interviews");
-
-                    b.HasIndex("SessionId")
-                        .IsUnique()
-                        .HasDatabaseName("ix_candidate_interviews_session_id");
-
-                    b.ToTable("candidate_interviews");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.CandidateLinkRow", b =>
-                {
-                    b.Property<Guid>("CandidateId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("candidate_id");
-
-                    b.Property<Guid>("PersonId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("person_id");
-
-                    b.HasKey("CandidateId")
-                        .HasName("pk_candidate_links");
-
-                    b.HasIndex("PersonId")
-                        .HasDatabaseName("ix_candidate_links_person_id");
-
-                    b.ToTable("candidate_links");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.CandidateRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<Guid>("AssessmentId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("assessment_id");
-
-                    b.Property<bool>("AwaitsReminder")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("awaits_reminder");
-
-                    b.Property<Guid?>("BrowserId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("browser_id");
-
-                    b.Property<long?>("Deadline")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("deadline");
-
-                    b.Property<string>("Decision")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("decision");
-
-                    b.Property<string>("DecisionEmailState")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("decision_email_state");
-
-                    b.Property<string>("DecisionMessage")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("decision_message");
-
-                    b.Property<long?>("DecisionSentAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("decision_sent_at");
-
-                    b.Property<long?>("DeletionAskedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("deletion_asked_at");
-
-                    b.Property<string>("DismissedDecision")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("dismissed_decision");
-
-                    b.Property<string>("Email")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("email");
-
-                    b.Property<string>("EmailState")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("email_state");
-
-                    b.Property<string>("ExternalId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("external_id");
-
-                    b.Property<int>("ExtraMinutes")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("extra_minutes");
-
-                    b.Property<bool>("HasAnsweredGroups")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("has_answered_groups");
-
-                    b.Property<bool>("HasSharedEmail")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("has_shared_email");
-
-                    b.Property<bool>("IsColleague")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("is_colleague");
-
-                    b.Property<bool>("IsEmailProven")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("is_email_proven");
-
-                    b.Property<bool>("IsFinished")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("is_finished");
-
-                    b.Property<bool>("IsFromOpenLink")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("is_from_open_link");
-
-                    b.Property<string>("KeyHash")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("key_hash");
-
-                    b.Property<Guid?>("LearnerId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("learner_id");
-
-                    b.Property<byte[]>("LockedKey")
-                        .HasColumnType("BLOB")
-                        .HasColumnName("locked_key");
-
-                    b.Property<string>("Name")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("name");
-
-                    b.Property<int>("Number")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("number");
-
-                    b.Property<string>("Openers")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("openers");
-
-                    b.Property<int?>("PublishedStatus")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("published_status");
-
-                    b.Property<int?>("ReopenedMinutes")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("reopened_minutes");
-
-                    b.Property<long?>("ResultDueAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("result_due_at");
-
-                    b.Property<string>("SentDecision")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("sent_decision");
-
-                    b.Property<Guid?>("SessionId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("session_id");
-
-                    b.Property<string>("ToldGroup")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("told_group");
-
-                    b.Property<string>("ToldResult")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("told_result");
-
-                    b.Property<string>("Tracker")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("tracker");
-
-                    b.Property<string>("TrackerAddress")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("tracker_address");
-
-                    b.HasKey("Id")
-                        .HasName("pk_candidates");
-
-                    b.HasIndex("BrowserId")
-                        .HasDatabaseName("ix_candidates_browser_id");
-
-                    b.HasIndex("KeyHash")
-                        .IsUnique()
-                        .HasDatabaseName("ix_candidates_key_hash");
-
-                    b.HasIndex("ResultDueAt")
-                        .HasDatabaseName("ix_candidates_result_due_at")
-                        .HasFilter("result_due_at IS NOT NULL");
-
-                    b.HasIndex("SessionId")
-                        .HasDatabaseName("ix_candidates_session_id");
-
-                    b.HasIndex("AssessmentId", "Name")
-                        .HasDatabaseName("ix_candidates_assessment_id_name")
-                        .HasFilter("name IS NULL");
-
-                    b.HasIndex("AssessmentId", "Number")
-                        .IsUnique()
-                        .HasDatabaseName("ix_candidates_assessment_id_number");
-
-                    b.HasIndex("PublishedStatus", "AssessmentId")
-                        .HasDatabaseName("ix_candidates_published_status_assessment_id");
-
-                    b.ToTable("candidates");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.ContentRow", b =>
-                {
-                    b.Property<string>("Hash")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("hash");
-
-                    b.Property<string>("PreviousRevisedSource")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("previous_revised_source");
-
-                    b.Property<string>("QuestionId")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("question_id");
-
-                    b.Property<int>("ReaderVersion")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("reader_version");
-
-                    b.Property<string>("RevisedSource")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("revised_source");
-
-                    b.Property<string>("Source")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("source");
-
-                    b.HasKey("Hash")
-                        .HasName("pk_contents");
-
-                    b.HasIndex("QuestionId")
-                        .HasDatabaseName("ix_contents_question_id");
-
-                    b.HasIndex("ReaderVersion")
-                        .HasDatabaseName("ix_contents_reader_version")
-                        .HasFilter("reader_version = 0");
-
-                    b.ToTable("contents");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.CorrectionRow", b =>
-                {
-                    b.Property<Guid>("AssessmentId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("assessment_id");
-
-                    b.Property<string>("ContentHash")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("content_hash");
-
-                    b.Property<string>("CorrectedHash")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("corrected_hash");
-
-                    b.Property<string>("Entries")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("entries");
-
-                    b.Property<string>("QuestionId")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("question_id");
-
-                    b.HasKey("AssessmentId", "ContentHash")
-                        .HasName("pk_corrections");
-
-                    b.ToTable("corrections");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.DatabaseOriginRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<long>("CreatedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("created_at");
-
-                    b.HasKey("Id")
-                        .HasName("pk_database_origins");
-
-                    b.ToTable("database_origins");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.DecisionRow", b =>
-                {
-                    b.Property<Guid>("CandidateId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("candidate_id");
-
-                    b.Property<Guid>("Id")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<long>("At")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("at");
-
-                    b.Property<Guid>("By")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("by");
-
-                    b.Property<string>("Decision")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("decision");
-
-                    b.Property<bool>("IsRoundKnown")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("is_round_known");
-
-                    b.Property<string>("Reason")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("reason");
-
-                    b.HasKey("CandidateId", "Id")
-                        .HasName("pk_decisions");
-
-                    b.ToTable("decisions");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.DeletionRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<long>("At")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("at");
-
-                    b.Property<string>("Item")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("item");
-
-                    b.Property<string>("Kind")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("kind");
-
-                    b.Property<Guid>("Subject")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("subject");
-
-                    b.HasKey("Id")
-                        .HasName("pk_deletions");
-
-                    b.HasIndex("Subject")
-                        .HasDatabaseName("ix_deletions_subject");
-
-                    b.ToTable("deletions");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.DeliveryRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<string>("Body")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("body");
-
-                    b.Property<long>("CreatedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("created_at");
-
-                    b.Property<long?>("DeliveredAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("delivered_at");
-
-                    b.Property<long?>("DueAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("due_at");
-
-                    b.Property<string>("Event")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("event");
-
-                    b.Property<string>("Outcome")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("outcome");
-
-                    b.Property<int>("Tries")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("tries");
-
-                    b.Property<Guid>("WebhookId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("webhook_id");
-
-                    b.HasKey("Id")
-                        .HasName("pk_deliveries");
-
-                    b.HasIndex("DueAt")
-                        .HasDatabaseName("ix_deliveries_due_at")
-                        .HasFilter("due_at IS NOT NULL");
-
-                    b.HasIndex("WebhookId", "Id")
-                        .HasDatabaseName("ix_deliveries_webhook_id_id");
-
-                    b.ToTable("deliveries");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.DraftRow", b =>
-                {
-                    b.Property<Guid>("UserId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("user_id");
-
-                    b.Property<string>("Name")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("name");
-
-                    b.Property<long>("ChangedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("changed_at");
-
-                    b.Property<int>("Number")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("number");
-
-                    b.Property<string>("Text")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("text");
-
-                    b.HasKey("UserId", "Name")
-                        .HasName("pk_drafts");
-
-                    b.HasIndex("ChangedAt")
-                        .HasDatabaseName("ix_drafts_changed_at");
-
-                    b.ToTable("drafts");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.EmailRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<Guid?>("AccountId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("account_id");
-
-                    b.Property<Guid?>("CandidateId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("candidate_id");
-
-                    b.Property<long>("DueAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("due_at");
-
-                    b.Property<long>("ExpiresAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("expires_at");
-
-                    b.Property<Guid?>("InterviewId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("interview_id");
-
-                    b.Property<string>("Later")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("later");
-
-                    b.Property<byte[]>("Locked")
-                        .IsRequired()
-                        .HasColumnType("BLOB")
-                        .HasColumnName("locked");
-
-                    b.Property<int>("Tries")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("tries");
-
-                    b.HasKey("Id")
-                        .HasName("pk_emails");
-
-                    b.HasIndex("AccountId")
-                        .HasDatabaseName("ix_emails_account_id");
-
-                    b.HasIndex("CandidateId")
-                        .HasDatabaseName("ix_emails_candidate_id");
-
-                    b.HasIndex("DueAt")
-                        .HasDatabaseName("ix_emails_due_at");
-
-                    b.ToTable("emails");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.EstimateRow", b =>
-                {
-                    b.Property<Guid>("AssessmentId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("assessment_id");
-
-                    b.Property<Guid>("MemberId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("member_id");
-
-                    b.Property<int>("Slot")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("slot");
-
-                    b.Property<int>("Estimate")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("estimate");
-
-                    b.Property<bool>("FollowsScores")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("follows_scores");
-
-                    b.HasKey("AssessmentId", "MemberId", "Slot")
-                        .HasName("pk_estimates");
-
-                    b.ToTable("estimates");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.EvidenceRow", b =>
-                {
-                    b.Property<Guid>("CandidateId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("candidate_id");
-
-                    b.Property<Guid>("Id")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<long>("At")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("at");
-
-                    b.Property<string>("Kind")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("kind");
-
-                    b.Property<int>("Size")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("size");
-
-                    b.HasKey("CandidateId", "Id")
-                        .HasName("pk_evidence");
-
-                    b.ToTable("evidence");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.GroupCountRow", b =>
-                {
-                    b.Property<Guid>("AssessmentId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("assessment_id");
-
-                    b.Property<bool>("IsAdvanced")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("is_advanced");
-
-                    b.Property<string>("Name")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("name");
-
-                    b.Property<int>("Count")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("count");
-
-                    b.HasKey("AssessmentId", "IsAdvanced", "Name")
-                        .HasName("pk_group_counts");
-
-                    b.ToTable("group_counts");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.HeartbeatRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<long>("At")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("at");
-
-                    b.HasKey("Id")
-                        .HasName("pk_heartbeats");
-
-                    b.ToTable("heartbeats");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.InterviewBoardRow", b =>
-                {
-                    b.Property<Guid>("InterviewId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("interview_id");
-
-                    b.Property<string>("Drawing")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("drawing");
-
-                    b.Property<int>("Number")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("number");
-
-                    b.HasKey("InterviewId")
-                        .HasName("pk_interview_boards");
-
-                    b.ToTable("interview_boards");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.InterviewDecisionRow", b =>
-                {
-                    b.Property<Guid>("InterviewId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("interview_id");
-
-                    b.Property<Guid>("Id")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<long>("At")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("at");
-
-                    b.Property<Guid>("By")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("by");
-
-                    b.Property<string>("Decision")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("decision");
-
-                    b.Property<string>("Reason")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("reason");
-
-                    b.HasKey("InterviewId", "Id")
-                        .HasName("pk_interview_decisions");
-
-                    b.ToTable("interview_decisions");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.ItemEventRow", b =>
-                {
-                    b.Property<Guid>("ItemId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("item_id");
-
-                    b.Property<Guid>("Id")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<long>("At")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("at");
-
-                    b.Property<Guid>("By")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("by");
-
-                    b.Property<string>("Comment")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("comment");
-
-                    b.Property<string>("ContentHash")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("content_hash");
-
-                    b.Property<Guid>("OrganizationId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("organization_id");
-
-                    b.Property<string>("Source")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("source");
-
-                    b.Property<string>("Step")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("step");
-
-                    b.HasKey("ItemId", "Id")
-                        .HasName("pk_item_events");
-
-                    b.ToTable("item_events");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.JoinRuleRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<string>("Domain")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("domain");
-
-                    b.Property<Guid>("OrganizationId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("organization_id");
-
-                    b.Property<string>("Provider")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("provider");
-
-                    b.Property<string>("Role")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("role");
-
-                    b.HasKey("Id")
-                        .HasName("pk_join_rules");
-
-                    b.HasIndex("Provider", "Domain")
-                        .HasDatabaseName("ix_join_rules_provider_domain");
-
-                    b.HasIndex("OrganizationId", "Provider", "Domain")
-                        .IsUnique()
-                        .HasDatabaseName("ix_join_rules_organization_id_provider_domain");
-
-                    b.ToTable("join_rules");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.KeptItemRow", b =>
-                {
-                    b.Property<Guid>("UserId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("user_id");
-
-                    b.Property<string>("Item")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("item");
-
-                    b.Property<long>("ChangedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("changed_at");
-
-                    b.Property<bool>("IsBookmarked")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("is_bookmarked");
-
-                    b.Property<bool>("IsRead")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("is_read");
-
-                    b.Property<string>("Note")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("note");
-
-                    b.HasKey("UserId", "Item")
-                        .HasName("pk_kept_items");
-
-                    b.ToTable("kept_items");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.LiveInterviewRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<long?>("CanceledAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("canceled_at");
-
-                    b.Property<Guid>("CandidateId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("candidate_id");
-
-                    b.Property<long>("CreatedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("created_at");
-
-                    b.Property<Guid?>("CreatedBy")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("created_by");
-
-                    b.Property<string>("Decision")
-                        .IsRequired()
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("TEXT")
-                        .HasDefaultValue("Open")
-                        .HasColumnName("decision");
-
-                    b.Property<string>("DecisionEmailState")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("decision_email_state");
-
-                    b.Property<string>("DecisionMessage")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("decision_message");
-
-                    b.Property<long?>("DecisionSentAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("decision_sent_at");
-
-                    b.Property<string>("DismissedDecision")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("dismissed_decision");
-
-                    b.Property<long?>("EndedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("ended_at");
-
-                    b.Property<string>("FrozenReport")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("frozen_report");
-
-                    b.Property<bool>("HasLegacyDecision")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("has_legacy_decision");
-
-                    b.Property<string>("Items")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("items");
-
-                    b.Property<string>("Key")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("key");
-
-                    b.Property<string>("SentDecision")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("sent_decision");
-
-                    b.Property<Guid>("SetId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("set_id");
-
-                    b.Property<long?>("ShownAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("shown_at");
-
-                    b.Property<int?>("ShownPlace")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("shown_place");
-
-                    b.Property<bool>("ShowsBoard")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("shows_board");
-
-                    b.Property<bool>("ShowsWidget")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("shows_widget");
-
-                    b.Property<long?>("StartedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("started_at");
-
-                    b.Property<int>("Version")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("version");
-
-                    b.HasKey("Id")
-                        .HasName("pk_live_interviews");
-
-                    b.HasIndex("CandidateId")
-                        .HasDatabaseName("ix_live_interviews_candidate_id");
-
-                    b.HasIndex("Key")
-                        .IsUnique()
-                        .HasDatabaseName("ix_live_interviews_key");
-
-                    b.HasIndex("SetId")
-                        .HasDatabaseName("ix_live_interviews_set_id");
-
-                    b.ToTable("live_interviews");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.MarkerRow", b =>
-                {
-                    b.Property<Guid>("AssessmentId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("assessment_id");
-
-                    b.Property<Guid>("MemberId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("member_id");
-
-                    b.Property<bool>("Marks")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("marks");
-
-                    b.HasKey("AssessmentId", "MemberId")
-                        .HasName("pk_markers");
-
-                    b.ToTable("markers");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.MatchRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<long>("AnswerBy")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("answer_by");
-
-                    b.Property<string>("CallKey")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("call_key");
-
-                    b.Property<long?>("EndedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("ended_at");
-
-                    b.Property<bool>("HasBegun")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("has_begun");
-
-                    b.Property<string>("Kind")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("kind");
-
-                    b.Property<string>("Link")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("link");
-
-                    b.Property<int>("Minutes")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("minutes");
-
-                    b.Property<int>("Moves")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("moves");
-
-                    b.Property<int>("Rounds")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("rounds");
-
-                    b.Property<long>("StartsAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("starts_at");
-
-                    b.Property<string>("State")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("state");
-
-                    b.Property<long?>("WaitsSince")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("waits_since");
-
-                    b.HasKey("Id")
-                        .HasName("pk_matches");
-
-                    b.HasIndex("State", "EndedAt")
-                        .HasDatabaseName("ix_matches_state_ended_at");
-
-                    b.ToTable("matches");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.MatchSeatRow", b =>
-                {
-                    b.Property<Guid>("MatchId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("match_id");
-
-                    b.Property<Guid>("UserId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("user_id");
-
-                    b.Property<long?>("ArrivedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("arrived_at");
-
-                    b.Property<bool>("AsksFirst")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("asks_first");
-
-                    b.Property<string>("Excuse")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("excuse");
-
-                    b.Property<string>("Feedback")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("feedback");
-
-                    b.Property<long?>("FeedbackDueAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("feedback_due_at");
-
-                    b.Property<long?>("FeedbackShownAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("feedback_shown_at");
-
-                    b.Property<bool>("HasAgreed")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("has_agreed");
-
-                    b.Property<bool>("HasEnded")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("has_ended");
-
-                    b.Property<bool>("HasSentFeedback")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("has_sent_feedback");
-
-                    b.Property<bool?>("IsKept")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("is_kept");
-
-                    b.Property<bool>("IsNeverAgain")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("is_never_again");
-
-                    b.Property<bool>("IsReminded")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("is_reminded");
-
-                    b.Property<bool>("IsReportUnread")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("is_report_unread");
-
-                    b.Property<bool>("IsUnaware")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("is_unaware");
-
-                    b.Property<string>("Level")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("level");
-
-                    b.Property<string>("Mock")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("mock");
-
-                    b.Property<bool>("MustConfirm")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("must_confirm");
-
-                    b.Property<string>("News")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("news");
-
-                    b.Property<string>("Note")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("note");
-
-                    b.Property<bool>("OwesInterview")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("owes_interview");
-
-                    b.Property<long?>("RemindAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("remind_at");
-
-                    b.Property<string>("Report")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("report");
-
-                    b.Property<string>("ReportText")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("report_text");
-
-                    b.Property<Guid?>("RoundId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("round_id");
-
-                    b.Property<long?>("SeenAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("seen_at");
-
-                    b.Property<bool>("WasLooking")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("was_looking");
-
-                    b.HasKey("MatchId", "UserId")
-                        .HasName("pk_match_seats");
-
-                    b.HasIndex("FeedbackDueAt")
-                        .HasDatabaseName("ix_match_seats_feedback_due_at")
-                        .HasFilter("feedback_due_at IS NOT NULL");
-
-                    b.HasIndex("IsReportUnread")
-                        .HasDatabaseName("ix_match_seats_is_report_unread")
-                        .HasFilter("is_report_unread");
-
-                    b.HasIndex("News")
-                        .HasDatabaseName("ix_match_seats_news")
-                        .HasFilter("news IS NOT NULL");
-
-                    b.HasIndex("UserId")
-                        .HasDatabaseName("ix_match_seats_user_id");
-
-                    b.ToTable("match_seats");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.MemberInvitationRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<long>("ExpiresAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("expires_at");
-
-                    b.Property<string>("KeyHash")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("key_hash");
-
-                    b.Property<Guid>("OrganizationId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("organization_id");
-
-                    b.Property<string>("Role")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("role");
-
-                    b.HasKey("Id")
-                        .HasName("pk_member_invitations");
-
-                    b.HasIndex("KeyHash")
-                        .IsUnique()
-                        .HasDatabaseName("ix_member_invitations_key_hash");
-
-                    b.HasIndex("OrganizationId")
-                        .HasDatabaseName("ix_member_invitations_organization_id");
-
-                    b.ToTable("member_invitations");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.MemberRow", b =>
-                {
-                    b.Property<Guid>("OrganizationId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("organization_id");
-
-                    b.Property<Guid>("UserId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("user_id");
-
-                    b.Property<string>("Assessments")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("assessments");
-
-                    b.Property<long>("JoinedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("joined_at");
-
-                    b.Property<string>("Role")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("role");
-
-                    b.Property<long?>("ToldAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("told_at");
-
-                    b.Property<int?>("Wanted")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("wanted");
-
-                    b.HasKey("OrganizationId", "UserId")
-                        .HasName("pk_members");
-
-                    b.HasIndex("UserId")
-                        .HasDatabaseName("ix_members_user_id");
-
-                    b.ToTable("members");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.MockEventRow", b =>
-                {
-                    b.Property<Guid>("SessionId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("session_id");
-
-                    b.Property<int>("Number")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("number");
-
-                    b.Property<long>("At")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("at");
-
-                    b.Property<string>("By")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("by");
-
-                    b.Property<string>("Kind")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("kind");
-
-                    b.Property<string>("Text")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("text");
-
-                    b.HasKey("SessionId", "Number")
-                        .HasName("pk_mock_events");
-
-                    b.ToTable("mock_events", (string)null);
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.MockPaperRow", b =>
-                {
-                    b.Property<Guid>("SessionId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("session_id");
-
-                    b.Property<string>("Paper")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("paper");
-
-                    b.Property<string>("LateText")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("late_text");
-
-                    b.Property<int>("Number")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("number");
-
-                    b.Property<string>("Text")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("text");
-
-                    b.HasKey("SessionId", "Paper")
-                        .HasName("pk_mock_papers");
-
-                    b.ToTable("mock_papers", (string)null);
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.MockSessionRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<Guid?>("CandidateId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("candidate_id");
-
-                    b.Property<string>("ContentHash")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("content_hash");
-
-                    b.Property<long>("CreatedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("created_at");
-
-                    b.Property<string>("FrozenReport")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("frozen_report");
-
-                    b.Property<Guid?>("InterviewerId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("interviewer_id");
-
-                    b.Property<string>("InviteKey")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("invite_key");
-
-                    b.Property<bool>("IsAssessed")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("is_assessed");
-
-                    b.Property<int>("LastChange")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("last_change");
-
-                    b.Property<string>("Level")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("level");
-
-                    b.Property<Guid?>("MatchId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("match_id");
-
-                    b.Property<int>("Minutes")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("minutes");
-
-                    b.Property<string>("Mock")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("mock");
-
-                    b.Property<long?>("ScheduledFor")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("scheduled_for");
-
-                    b.Property<string>("ShareKey")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("share_key");
-
-                    b.HasKey("Id")
-                        .HasName("pk_mock_sessions");
-
-                    b.HasIndex("InviteKey")
-                        .IsUnique()
-                        .HasDatabaseName("ix_mock_sessions_invite_key");
-
-                    b.HasIndex("ShareKey")
-                        .IsUnique()
-                        .HasDatabaseName("ix_mock_sessions_share_key");
-
-                    b.HasIndex("CandidateId", "Id")
-                        .HasDatabaseName("ix_mock_sessions_candidate_id_id");
-
-                    b.HasIndex("InterviewerId", "Id")
-                        .HasDatabaseName("ix_mock_sessions_interviewer_id_id");
-
-                    b.ToTable("mock_sessions", (string)null);
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.MockVersionRow", b =>
-                {
-                    b.Property<Guid>("SessionId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("session_id");
-
-                    b.Property<string>("Paper")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("paper");
-
-                    b.Property<int>("Number")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("number");
-
-                    b.Property<string>("Text")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("text");
-
-                    b.Property<long>("Until")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("until");
-
-                    b.HasKey("SessionId", "Paper", "Number")
-                        .HasName("pk_mock_versions");
-
-                    b.ToTable("mock_versions", (string)null);
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.NodeRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<string>("Figures")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("figures");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("name");
-
-                    b.Property<long>("SeenAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("seen_at");
-
-                    b.Property<bool>("TracksAnswerRevisions")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("tracks_answer_revisions");
-
-                    b.Property<bool>("TracksLearnerRevisions")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("tracks_learner_revisions");
-
-                    b.HasKey("Id")
-                        .HasName("pk_nodes");
-
-                    b.ToTable("nodes");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.NoticeRow", b =>
-                {
-                    b.Property<Guid>("OrganizationId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("organization_id");
-
-                    b.Property<Guid>("UserId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("user_id");
-
-                    b.Property<Guid>("Id")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<long>("DueAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("due_at");
-
-                    b.Property<int>("Kind")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("kind");
-
-                    b.Property<Guid>("Subject")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("subject");
-
-                    b.HasKey("OrganizationId", "UserId", "Id")
-                        .HasName("pk_notices");
-
-                    b.HasIndex("DueAt")
-                        .HasDatabaseName("ix_notices_due_at");
-
-                    b.ToTable("notices");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.OrganizationRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<long>("CreatedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("created_at");
-
-                    b.Property<bool>("LacksReservedQuestions")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("lacks_reserved_questions");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("name");
-
-                    b.Property<bool>("ReviewsSets")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("reviews_sets");
-
-                    b.Property<bool>("SkipsQuestionApproval")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("skips_question_approval");
-
-                    b.HasKey("Id")
-                        .HasName("pk_organizations");
-
-                    b.ToTable("organizations");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.OwnPictureRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<byte[]>("Bytes")
-                        .IsRequired()
-                        .HasColumnType("BLOB")
-                        .HasColumnName("bytes");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("name");
-
-                    b.Property<Guid>("OwnerId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("owner_id");
-
-                    b.Property<string>("OwnerKind")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("owner_kind");
-
-                    b.HasKey("Id")
-                        .HasName("pk_own_pictures");
-
-                    b.HasIndex("OwnerId", "Name")
-                        .HasDatabaseName("ix_own_pictures_owner_id_name");
-
-                    b.ToTable("own_pictures");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.OwnQuestionRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<long>("ChangedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("changed_at");
-
-                    b.Property<string>("ContentHash")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("content_hash");
-
-                    b.Property<string>("IncompleteSource")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("incomplete_source");
-
-                    b.Property<string>("OptionIds")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("option_ids");
-
-                    b.Property<Guid>("OwnerId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("owner_id");
-
-                    b.Property<string>("OwnerKind")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("owner_kind");
-
-                    b.Property<string>("Source")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("source");
-
-                    b.Property<string>("State")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("state");
-
-                    b.HasKey("Id")
-                        .HasName("pk_own_questions");
-
-                    b.HasIndex("OwnerId", "Id")
-                        .HasDatabaseName("ix_own_questions_owner_id_id");
-
-                    b.ToTable("own_questions");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.PanelMemberRow", b =>
-                {
-                    b.Property<Guid>("InterviewId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("interview_id");
-
-                    b.Property<Guid>("MemberId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("member_id");
-
-                    b.Property<long>("AddedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("added_at");
-
-                    b.HasKey("InterviewId", "MemberId")
-                        .HasName("pk_panel_members");
-
-                    b.HasIndex("MemberId")
-                        .HasDatabaseName("ix_panel_members_member_id");
-
-                    b.ToTable("panel_members");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.PartnerRow", b =>
-                {
-                    b.Property<Guid>("UserId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("user_id");
-
-                    b.Property<long>("ActiveUntil")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("active_until");
-
-                    b.Property<long>("AskedAroundAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("asked_around_at");
-
-                    b.Property<long>("AskedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("asked_at");
-
-                    b.Property<string>("CalendarKey")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("calendar_key");
-
-                    b.Property<string>("Hours")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("hours");
-
-                    b.Property<long>("InLineSince")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("in_line_since");
-
-                    b.Property<long>("InLineUntil")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("in_line_until");
-
-                    b.Property<bool>("IsAdult")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("is_adult");
-
-                    b.Property<bool>("IsLooking")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("is_looking");
-
-                    b.Property<int>("Languages")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("languages");
-
-                    b.Property<string>("Level")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("level");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("name");
-
-                    b.Property<bool>("TakesQuestions")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("takes_questions");
-
-                    b.Property<string>("TimeZone")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("time_zone");
-
-                    b.Property<string>("Turns")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("turns");
-
-                    b.Property<long?>("WaitsSince")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("waits_since");
-
-                    b.Property<string>("Wish")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("wish");
-
-                    b.HasKey("UserId")
-                        .HasName("pk_partners");
-
-                    b.HasIndex("ActiveUntil")
-                        .HasDatabaseName("ix_partners_active_until");
-
-                    b.HasIndex("CalendarKey")
-                        .IsUnique()
-                        .HasDatabaseName("ix_partners_calendar_key");
-
-                    b.HasIndex("InLineUntil")
-                        .HasDatabaseName("ix_partners_in_line_until");
-
-                    b.ToTable("partners");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.ProblemReportRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<long>("At")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("at");
-
-                    b.Property<long?>("ClosedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("closed_at");
-
-                    b.Property<string>("Item")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("item");
-
-                    b.Property<string>("Kind")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("kind");
-
-                    b.Property<string>("Text")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("text");
-
-                    b.HasKey("Id")
-                        .HasName("pk_problem_reports");
-
-                    b.HasIndex("ClosedAt", "Item", "At")
-                        .HasDatabaseName("ix_problem_reports_closed_at_item_at");
-
-                    b.ToTable("problem_reports");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.QuestionRatingRow", b =>
-                {
-                    b.Property<string>("QuestionId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("question_id");
-
-                    b.Property<double>("Deviation")
-                        .HasColumnType("REAL")
-                        .HasColumnName("deviation");
-
-                    b.Property<double>("Value")
-                        .HasColumnType("REAL")
-                        .HasColumnName("value");
-
-                    b.Property<double>("Volatility")
-                        .HasColumnType("REAL")
-                        .HasColumnName("volatility");
-
-                    b.HasKey("QuestionId")
-                        .HasName("pk_question_ratings");
-
-                    b.ToTable("question_ratings");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.QuestionSetRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<string>("AdvanceMessage")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("advance_message");
-
-                    b.Property<long>("ChangedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("changed_at");
-
-                    b.Property<Guid?>("ChangedBy")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("changed_by");
-
-                    b.Property<string>("DeclineMessage")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("decline_message");
-
-                    b.Property<string>("Draft")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("draft");
-
-                    b.Property<bool>("IsArchived")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("is_archived");
-
-                    b.Property<bool>("IsInReview")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("is_in_review");
-
-                    b.Property<Guid>("OrganizationId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("organization_id");
-
-                    b.Property<string>("RequestedUpdate")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("requested_update");
-
-                    b.Property<string>("Title")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("title");
-
-                    b.HasKey("Id")
-                        .HasName("pk_question_sets");
-
-                    b.HasIndex("OrganizationId", "Id")
-                        .HasDatabaseName("ix_question_sets_organization_id_id");
-
-                    b.ToTable("question_sets");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.ReportLinkRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<Guid>("AssessmentId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("assessment_id");
-
-                    b.Property<long>("ExpiresAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("expires_at");
-
-                    b.Property<string>("KeyHash")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("key_hash");
-
-                    b.HasKey("Id")
-                        .HasName("pk_report_links");
-
-                    b.HasIndex("AssessmentId")
-                        .HasDatabaseName("ix_report_links_assessment_id");
-
-                    b.HasIndex("KeyHash")
-                        .IsUnique()
-                        .HasDatabaseName("ix_report_links_key_hash");
-
-                    b.ToTable("report_links");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.ReviewRow", b =>
-                {
-                    b.Property<Guid>("CandidateId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("candidate_id");
-
-                    b.Property<Guid>("ReviewerId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("reviewer_id");
-
-                    b.Property<long>("At")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("at");
-
-                    b.Property<string>("Comment")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("comment");
-
-                    b.Property<string>("Marks")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("marks");
-
-                    b.HasKey("CandidateId", "ReviewerId")
-                        .HasName("pk_reviews");
-
-                    b.HasIndex("At")
-                        .HasDatabaseName("ix_reviews_at");
-
-                    b.ToTable("reviews");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.ScorecardRow", b =>
-                {
-                    b.Property<Guid>("InterviewId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("interview_id");
-
-                    b.Property<Guid>("MemberId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("member_id");
-
-                    b.Property<long?>("AmendedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("amended_at");
-
-                    b.Property<int>("AmendmentCount")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("amendment_count");
-
-                    b.Property<long>("At")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("at");
-
-                    b.Property<string>("Content")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("content");
-
-                    b.Property<int?>("FirstRecommendation")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("first_recommendation");
-
-                    b.HasKey("InterviewId", "MemberId")
-                        .HasName("pk_scorecards");
-
-                    b.ToTable("scorecards");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.SessionItemRow", b =>
-                {
-                    b.Property<Guid>("SessionId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("session_id");
-
-                    b.Property<int>("Place")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("place");
-
-                    b.Property<string>("ContentHash")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("content_hash");
-
-                    b.Property<string>("Draft")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("draft");
-
-                    b.Property<int?>("DraftLateSeconds")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("draft_late_seconds");
-
-                    b.Property<int>("DraftNumber")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("draft_number");
-
-                    b.Property<string>("FailedCode")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("failed_code");
-
-                    b.Property<int>("Hints")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("hints");
-
-                    b.Property<bool>("IsFlagged")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("is_flagged");
-
-                    b.Property<bool>("IsShown")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("is_shown");
-
-                    b.Property<string>("PassingCode")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("passing_code");
-
-                    b.Property<string>("QuestionId")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("question_id");
-
-                    b.Property<string>("Reason")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("reason");
-
-                    b.Property<string>("Section")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("section");
-
-                    b.Property<string>("SectionTitle")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("section_title");
-
-                    b.Property<long>("Seed")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("seed");
-
-                    b.Property<int?>("SetRow")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("set_row");
-
-                    b.HasKey("SessionId", "Place")
-                        .HasName("pk_session_items");
-
-                    b.ToTable("session_items");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.SessionRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<bool>("AsksCertainty")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("asks_certainty");
-
-                    b.Property<string>("CompensatedOutages")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("compensated_outages");
-
-                    b.Property<long?>("Deadline")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("deadline");
-
-                    b.Property<long?>("FinishedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("finished_at");
-
-                    b.Property<string>("Mode")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("mode");
-
-                    b.Property<int>("PausedSeconds")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("paused_seconds");
-
-                    b.Property<int>("Position")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("position");
-
-                    b.Property<string>("Quiz")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("quiz");
-
-                    b.Property<long>("StartedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("started_at");
-
-                    b.Property<string>("Title")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("title");
-
-                    b.Property<Guid>("UserId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("user_id");
-
-                    b.Property<string>("Wishes")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("wishes");
-
-                    b.HasKey("Id")
-                        .HasName("pk_sessions");
-
-                    b.HasIndex("UserId", "FinishedAt")
-                        .HasDatabaseName("ix_sessions_user_id_finished_at");
-
-                    b.HasIndex("UserId", "Mode")
-                        .HasDatabaseName("ix_sessions_user_id_mode");
-
-                    b.HasIndex("Quiz", "FinishedAt", "Deadline")
-                        .HasDatabaseName("ix_sessions_quiz_finished_at_deadline")
-                        .HasFilter("deadline IS NOT NULL");
-
-                    b.HasIndex("Quiz", "StartedAt", "Deadline")
-                        .HasDatabaseName("ix_sessions_quiz_started_at_deadline")
-                        .HasFilter("deadline IS NOT NULL");
-
-                    b.HasIndex("Quiz", "UserId", "StartedAt")
-                        .HasDatabaseName("ix_sessions_quiz_user_id_started_at");
-
-                    b.HasIndex("UserId", "StartedAt", "Id")
-                        .HasDatabaseName("ix_sessions_user_id_started_at_id");
-
-                    b.ToTable("sessions");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.SetVersionRow", b =>
-                {
-                    b.Property<Guid>("SetId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("set_id");
-
-                    b.Property<int>("Number")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("number");
-
-                    b.Property<string>("Frozen")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("frozen");
-
-                    b.Property<long>("PublishedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("published_at");
-
-                    b.HasKey("SetId", "Number")
-                        .HasName("pk_set_versions");
-
-                    b.ToTable("set_versions");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.SettingsRow", b =>
-                {
-                    b.Property<Guid>("UserId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("user_id");
-
-                    b.Property<long>("RemindedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("reminded_at");
-
-                    b.Property<string>("Zones")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("zones");
-
-                    b.ComplexProperty(typeof(Dictionary<string, object>), "Settings", "Interview.Data.Model.SettingsRow.Settings#LearnerSettings", b1 =>
-                        {
-                            b1.IsRequired();
-
-                            b1.Property<bool>("AsksCertainty")
-                                .HasColumnType("INTEGER")
-                                .HasColumnName("asks_certainty");
-
-                            b1.Property<int>("DailyQuestions")
-                                .HasColumnType("INTEGER")
-                                .HasColumnName("daily_questions");
-
-                            b1.Property<double>("DesiredRetention")
-                                .HasColumnType("REAL")
-                                .HasColumnName("desired_retention");
-
-                            b1.Property<bool>("EmailsReviews")
-                                .HasColumnType("INTEGER")
-                                .HasColumnName("emails_reviews");
-
-                            b1.Property<bool>("IgnoresSingleKeys")
-                                .HasColumnType("INTEGER")
-                                .HasColumnName("ignores_single_keys");
-
-                            b1.Property<DateOnly?>("InterviewOn")
-                                .HasColumnType("TEXT")
-                                .HasColumnName("interview_on");
-
-                            b1.Property<string>("Level")
-                                .HasColumnType("TEXT")
-                                .HasColumnName("level");
-
-                            b1.Property<string>("Motion")
-                                .IsRequired()
-                                .HasColumnType("TEXT")
-                                .HasColumnName("motion");
-
-                            b1.Property<string>("Theme")
-                                .IsRequired()
-                                .HasColumnType("TEXT")
-                                .HasColumnName("theme");
-
-                            b1.Property<string>("TimeZone")
-                                .HasColumnType("TEXT")
-                                .HasColumnName("time_zone");
-                        });
-
-                    b.HasKey("UserId")
-                        .HasName("pk_settings");
-
-                    b.HasIndex("RemindedAt")
-                        .HasDatabaseName("ix_settings_reminded_at")
-                        .HasFilter("emails_reviews");
-
-                    b.ToTable("settings");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.ShortInterviewRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<string>("Answers")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("answers");
-
-                    b.Property<long>("ChangedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("changed_at");
-
-                    b.Property<string>("Curveball")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("curveball");
-
-                    b.Property<DateOnly?>("FinishedOn")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("finished_on");
-
-                    b.Property<int>("Number")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("number");
-
-                    b.Property<string>("Topic")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("topic");
-
-                    b.Property<Guid>("UserId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("user_id");
-
-                    b.Property<int>("Version")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("version");
-
-                    b.HasKey("Id")
-                        .HasName("pk_short_interviews");
-
-                    b.HasIndex("UserId", "Topic", "Number")
-                        .HasDatabaseName("ix_short_interviews_user_id_topic_number");
-
-                    b.ToTable("short_interviews");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.SignInRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<Guid>("AccountId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("account_id");
-
-                    b.Property<long>("At")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("at");
-
-                    b.Property<string>("Browser")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("browser");
-
-                    b.Property<string>("Domain")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("domain");
-
-                    b.Property<string>("Provider")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("provider");
-
-                    b.Property<long>("SeenAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("seen_at");
-
-                    b.Property<string>("Stamp")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("stamp");
-
-                    b.HasKey("Id")
-                        .HasName("pk_sign_ins");
-
-                    b.HasIndex("AccountId")
-                        .HasDatabaseName("ix_sign_ins_account_id");
-
-                    b.ToTable("sign_ins");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.StudyPlanRow", b =>
-                {
-                    b.Property<Guid>("UserId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("user_id");
-
-                    b.Property<string>("CalendarKey")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("calendar_key");
-
-                    b.Property<DateOnly>("First")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("first");
-
-                    b.Property<Guid>("Id")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<bool>("IsStopped")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("is_stopped");
-
-                    b.Property<int?>("Minutes")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("minutes");
-
-                    b.Property<string>("Plan")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("plan");
-
-                    b.Property<long>("StartedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("started_at");
-
-                    b.Property<string>("Ticks")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("ticks");
-
-                    b.Property<string>("TimeZone")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("time_zone");
-
-                    b.Property<DateOnly?>("Until")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("until");
-
-                    b.Property<int>("Week")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("week");
-
-                    b.HasKey("UserId")
-                        .HasName("pk_study_plans");
-
-                    b.HasIndex("CalendarKey")
-                        .IsUnique()
-                        .HasDatabaseName("ix_study_plans_calendar_key");
-
-                    b.ToTable("study_plans", (string)null);
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.UserActRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<string>("Act")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("act");
-
-                    b.Property<long>("At")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("at");
-
-                    b.Property<Guid?>("By")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("by");
-
-                    b.Property<Guid>("Subject")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("subject");
-
-                    b.HasKey("Id")
-                        .HasName("pk_user_acts");
-
-                    b.HasIndex("Subject", "Id")
-                        .HasDatabaseName("ix_user_acts_subject_id");
-
-                    b.ToTable("user_acts");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.UserRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<Guid?>("AnswerRevision")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("answer_revision");
-
-                    b.Property<long>("CreatedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("created_at");
-
-                    b.Property<Guid?>("Revision")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("revision");
-
-                    b.HasKey("Id")
-                        .HasName("pk_users");
-
-                    b.ToTable("users");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.WebhookRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<string>("Address")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("address");
-
-                    b.Property<long>("CreatedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("created_at");
-
-                    b.Property<Guid>("OrganizationId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("organization_id");
-
-                    b.Property<string>("Secret")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("secret");
-
-                    b.Property<string>("Tracker")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("tracker");
-
-                    b.HasKey("Id")
-                        .HasName("pk_webhooks");
-
-                    b.HasIndex("OrganizationId")
-                        .HasDatabaseName("ix_webhooks_organization_id");
-
-                    b.ToTable("webhooks");
-                });
-
-            modelBuilder.Entity("Microsoft.AspNetCore.DataProtection.EntityFrameworkCore.DataProtectionKey", b =>
-                {
-                    b.Property<int>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("id");
-
-                    b.Property<string>("FriendlyName")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("name");
-
-                    b.Property<string>("Xml")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("xml");
-
-                    b.HasKey("Id")
-                        .HasName("pk_data_protection_keys");
-
-                    b.ToTable("data_protection_keys");
-                });
-
-            modelBuilder.Entity("Microsoft.AspNetCore.Identity.IdentityUserLogin<System.Guid>", b =>
-                {
-                    b.Property<string>("LoginProvider")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("login_provider");
-
-                    b.Property<string>("ProviderKey")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("provider_key");
-
-                    b.Property<string>("ProviderDisplayName")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("provider_display_name");
-
-                    b.Property<Guid>("UserId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("user_id");
-
-                    b.HasKey("LoginProvider", "ProviderKey")
-                        .HasName("pk_account_logins");
-
-                    b.HasIndex("UserId")
-                        .HasDatabaseName("ix_account_logins_user_id");
-
-                    b.ToTable("account_logins", (string)null);
-                });
-
-            modelBuilder.Entity("Microsoft.AspNetCore.Identity.IdentityUserPasskey<System.Guid>", b =>
-                {
-                    b.Property<byte[]>("CredentialId")
-                        .HasColumnType("BLOB")
-                        .HasColumnName("credential_id");
-
-                    b.Property<Guid>("UserId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("user_id");
-
-                    b.HasKey("CredentialId")
-                        .HasName("pk_account_passkeys");
-
-                    b.HasIndex("UserId")
-                        .HasDatabaseName("ix_account_passkeys_user_id");
-
-                    b.ToTable("account_passkeys", (string)null);
-                });
-
-            modelBuilder.Entity("Microsoft.AspNetCore.Identity.IdentityUserToken<System.Guid>", b =>
-                {
-                    b.Property<Guid>("UserId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("user_id");
-
-                    b.Property<string>("LoginProvider")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("login_provider");
-
-                    b.Property<string>("Name")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("name");
-
-                    b.Property<string>("Value")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("value");
-
-                    b.HasKey("UserId", "LoginProvider", "Name")
-                        .HasName("pk_account_tokens");
-
-                    b.ToTable("account_tokens", (string)null);
-                });
-
-            modelBuilder.Entity("Interview.Data.Accounts.Account", b =>
-                {
-                    b.HasOne("Interview.Data.Model.UserRow", null)
-                        .WithOne()
-                        .HasForeignKey("Interview.Data.Accounts.Account", "Id")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .IsRequired()
-                        .HasConstraintName("fk_accounts_users_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.ApiAnswerRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.OrganizationRow", null)
-                        .WithMany()
-                        .HasForeignKey("OrganizationId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_api_answers_organizations_organization_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.ApiKeyRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.OrganizationRow", null)
-                        .WithMany()
-                        .HasForeignKey("OrganizationId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_api_keys_organizations_organization_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.AssessmentRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.OrganizationRow", null)
-                        .WithMany()
-                        .HasForeignKey("OrganizationId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_assessments_organizations_organization_id");
-
-                    b.HasOne("Interview.Data.Model.SetVersionRow", null)
-                        .WithMany()
-                        .HasForeignKey("SetId", "Version")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .IsRequired()
-                        .HasConstraintName("fk_assessments_set_versions_set_id_version");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.AttemptRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.ContentRow", null)
-                        .WithMany()
-                        .HasForeignKey("ContentHash")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .IsRequired()
-                        .HasConstraintName("fk_attempts_contents_content_hash");
-
-                    b.HasOne("Interview.Data.Model.UserRow", null)
-                        .WithMany()
-                        .HasForeignKey("UserId")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .IsRequired()
-                        .HasConstraintName("fk_attempts_users_user_id");
-
-                    b.HasOne("Interview.Data.Model.SessionItemRow", null)
-                        .WithMany()
-                        .HasForeignKey("SessionId", "Place")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .HasConstraintName("fk_attempts_session_items_session_id_place");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.AuditEntryRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.OrganizationRow", null)
-                        .WithMany()
-                        .HasForeignKey("OrganizationId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_audit_entries_organizations_organization_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.CandidateInterviewRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.CandidateRow", null)
-                        .WithMany()
-                        .HasForeignKey("CandidateId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_candidate_interviews_candidates_candidate_id");
-
-                    b.HasOne("Interview.Data.Model.MockSessionRow", null)
-                        .WithMany()
-                        .HasForeignKey("SessionId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_candidate_interviews_mock_sessions_session_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.CandidateLinkRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.CandidateRow", null)
-                        .WithMany()
-                        .HasForeignKey("CandidateId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_candidate_links_candidates_candidate_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.CandidateRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.AssessmentRow", null)
-                        .WithMany()
-                        .HasForeignKey("AssessmentId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_candidates_assessments_assessment_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.CorrectionRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.AssessmentRow", null)
-                        .WithMany()
-                        .HasForeignKey("AssessmentId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_corrections_assessments_assessment_id");
-
-                    b.HasOne("Interview.Data.Model.ContentRow", null)
-                        .WithMany()
-                        .HasForeignKey("CorrectedHash")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .IsRequired()
-                        .HasConstraintName("fk_corrections_contents_corrected_hash");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.DecisionRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.CandidateRow", null)
-                        .WithMany()
-                        .HasForeignKey("CandidateId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_decisions_candidates_candidate_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.DeliveryRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.WebhookRow", null)
-                        .WithMany()
-                        .HasForeignKey("WebhookId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_deliveries_webhooks_webhook_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.DraftRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.UserRow", null)
-                        .WithMany()
-                        .HasForeignKey("UserId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_drafts_users_user_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.EmailRow", b =>
-                {
-                    b.HasOne("Interview.Data.Accounts.Account", null)
-                        .WithMany()
-                        .HasForeignKey("AccountId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .HasConstraintName("fk_emails_accounts_account_id");
-
-                    b.HasOne("Interview.Data.Model.CandidateRow", null)
-                        .WithMany()
-                        .HasForeignKey("CandidateId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .HasConstraintName("fk_emails_candidates_candidate_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.EstimateRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.AssessmentRow", null)
-                        .WithMany()
-                        .HasForeignKey("AssessmentId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_estimates_assessments_assessment_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.EvidenceRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.CandidateRow", null)
-                        .WithMany()
-                        .HasForeignKey("CandidateId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_evidence_candidates_candidate_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.GroupCountRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.AssessmentRow", null)
-                        .WithMany()
-                        .HasForeignKey("AssessmentId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_group_counts_assessments_assessment_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.InterviewBoardRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.LiveInterviewRow", null)
-                        .WithMany()
-                        .HasForeignKey("InterviewId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_interview_boards_live_interviews_interview_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.InterviewDecisionRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.LiveInterviewRow", null)
-                        .WithMany()
-                        .HasForeignKey("InterviewId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_interview_decisions_live_interviews_interview_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.ItemEventRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.OrganizationRow", null)
-                        .WithMany()
-                        .HasForeignKey("OrganizationId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_item_events_organizations_organization_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.JoinRuleRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.OrganizationRow", null)
-                        .WithMany()
-                        .HasForeignKey("OrganizationId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_join_rules_organizations_organization_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.KeptItemRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.UserRow", null)
-                        .WithMany()
-                        .HasForeignKey("UserId")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .IsRequired()
-                        .HasConstraintName("fk_kept_items_users_user_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.LiveInterviewRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.CandidateRow", null)
-                        .WithMany()
-                        .HasForeignKey("CandidateId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_live_interviews_candidates_candidate_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.MarkerRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.AssessmentRow", null)
-                        .WithMany()
-                        .HasForeignKey("AssessmentId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_markers_assessments_assessment_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.MatchSeatRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.MatchRow", "Match")
-                        .WithMany("Seats")
-                        .HasForeignKey("MatchId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_match_seats_matches_match_id");
-
-                    b.HasOne("Interview.Data.Model.UserRow", null)
-                        .WithMany()
-                        .HasForeignKey("UserId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_match_seats_users_user_id");
-
-                    b.Navigation("Match");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.MemberInvitationRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.OrganizationRow", null)
-                        .WithMany()
-                        .HasForeignKey("OrganizationId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_member_invitations_organizations_organization_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.MemberRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.OrganizationRow", null)
-                        .WithMany()
-                        .HasForeignKey("OrganizationId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_members_organizations_organization_id");
-
-                    b.HasOne("Interview.Data.Model.UserRow", null)
-                        .WithMany()
-                        .HasForeignKey("UserId")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .IsRequired()
-                        .HasConstraintName("fk_members_users_user_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.MockEventRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.MockSessionRow", null)
-                        .WithMany()
-                        .HasForeignKey("SessionId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_mock_events_mock_sessions_session_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.MockPaperRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.MockSessionRow", null)
-                        .WithMany()
-                        .HasForeignKey("SessionId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_mock_papers_mock_sessions_session_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.MockSessionRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.UserRow", null)
-                        .WithMany()
-                        .HasForeignKey("CandidateId")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .HasConstraintName("fk_mock_sessions_users_candidate_id");
-
-                    b.HasOne("Interview.Data.Model.UserRow", null)
-                        .WithMany()
-                        .HasForeignKey("InterviewerId")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .HasConstraintName("fk_mock_sessions_users_interviewer_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.MockVersionRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.MockSessionRow", null)
-                        .WithMany()
-                        .HasForeignKey("SessionId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_mock_versions_mock_sessions_session_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.NoticeRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.MemberRow", null)
-                        .WithMany()
-                        .HasForeignKey("OrganizationId", "UserId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_notices_members_organization_id_user_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.PanelMemberRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.LiveInterviewRow", null)
-                        .WithMany()
-                        .HasForeignKey("InterviewId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_panel_members_live_interviews_interview_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.PartnerRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.UserRow", null)
-                        .WithOne()
-                        .HasForeignKey("Interview.Data.Model.PartnerRow", "UserId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_partners_users_user_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.QuestionSetRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.OrganizationRow", null)
-                        .WithMany()
-                        .HasForeignKey("OrganizationId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_question_sets_organizations_organization_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.ReportLinkRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.AssessmentRow", null)
-                        .WithMany()
-                        .HasForeignKey("AssessmentId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_report_links_assessments_assessment_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.ReviewRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.CandidateRow", null)
-                        .WithMany()
-                        .HasForeignKey("CandidateId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_reviews_candidates_candidate_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.ScorecardRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.LiveInterviewRow", null)
-                        .WithMany()
-                        .HasForeignKey("InterviewId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_scorecards_live_interviews_interview_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.SessionItemRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.ContentRow", null)
-                        .WithMany()
-                        .HasForeignKey("ContentHash")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .IsRequired()
-                        .HasConstraintName("fk_session_items_contents_content_hash");
-
-                    b.HasOne("Interview.Data.Model.SessionRow", null)
-                        .WithMany()
-                        .HasForeignKey("SessionId")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .IsRequired()
-                        .HasConstraintName("fk_session_items_sessions_session_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.SessionRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.UserRow", null)
-                        .WithMany()
-                        .HasForeignKey("UserId")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .IsRequired()
-                        .HasConstraintName("fk_sessions_users_user_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.SetVersionRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.QuestionSetRow", null)
-                        .WithMany()
-                        .HasForeignKey("SetId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_set_versions_question_sets_set_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.SettingsRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.UserRow", null)
-                        .WithOne()
-                        .HasForeignKey("Interview.Data.Model.SettingsRow", "UserId")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .IsRequired()
-                        .HasConstraintName("fk_settings_users_user_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.ShortInterviewRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.UserRow", null)
-                        .WithMany()
-                        .HasForeignKey("UserId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_short_interviews_users_user_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.SignInRow", b =>
-                {
-                    b.HasOne("Interview.Data.Accounts.Account", null)
-                        .WithMany()
-                        .HasForeignKey("AccountId")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .IsRequired()
-                        .HasConstraintName("fk_sign_ins_accounts_account_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.StudyPlanRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.UserRow", null)
-                        .WithOne()
-                        .HasForeignKey("Interview.Data.Model.StudyPlanRow", "UserId")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .IsRequired()
-                        .HasConstraintName("fk_study_plans_users_user_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.WebhookRow", b =>
-                {
-                    b.HasOne("Interview.Data.Model.OrganizationRow", null)
-                        .WithMany()
-                        .HasForeignKey("OrganizationId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_webhooks_organizations_organization_id");
-                });
-
-            modelBuilder.Entity("Microsoft.AspNetCore.Identity.IdentityUserLogin<System.Guid>", b =>
-                {
-                    b.HasOne("Interview.Data.Accounts.Account", null)
-                        .WithMany()
-                        .HasForeignKey("UserId")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .IsRequired()
-                        .HasConstraintName("fk_account_logins_accounts_user_id");
-                });
-
-            modelBuilder.Entity("Microsoft.AspNetCore.Identity.IdentityUserPasskey<System.Guid>", b =>
-                {
-                    b.HasOne("Interview.Data.Accounts.Account", null)
-                        .WithMany()
-                        .HasForeignKey("UserId")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .IsRequired()
-                        .HasConstraintName("fk_account_passkeys_accounts_user_id");
-
-                    b.OwnsOne("Microsoft.AspNetCore.Identity.IdentityPasskeyData", "Data", b1 =>
-                        {
-                            b1.Property<byte[]>("IdentityUserPasskeyCredentialId");
-
-                            b1.Property<byte[]>("AttestationObject")
-                                .IsRequired();
-
-                            b1.Property<byte[]>("ClientDataJson")
-                                .IsRequired();
-
-                            b1.Property<long>("CreatedAt");
-
-                            b1.Property<bool>("IsBackedUp");
-
-                            b1.Property<bool>("IsBackupEligible");
-
-                            b1.Property<bool>("IsUserVerified");
-
-                            b1.Property<string>("Name");
-
-                            b1.Property<byte[]>("PublicKey")
-                                .IsRequired();
-
-                            b1.Property<uint>("SignCount");
-
-                            b1.PrimitiveCollection<string>("Transports");
-
-                            b1.HasKey("IdentityUserPasskeyCredentialId");
-
-                            b1.ToTable("account_passkeys");
-
-                            b1
-                                .ToJson("data")
-                                .HasColumnType("TEXT");
-
-                            b1.WithOwner()
-                                .HasForeignKey("IdentityUserPasskeyCredentialId");
-                        });
-
-                    b.Navigation("Data")
-                        .IsRequired();
-                });
-
-            modelBuilder.Entity("Microsoft.AspNetCore.Identity.IdentityUserToken<System.Guid>", b =>
-                {
-                    b.HasOne("Interview.Data.Accounts.Account", null)
-                        .WithMany()
-                        .HasForeignKey("UserId")
-                        .OnDelete(DeleteBehavior.Restrict)
-                        .IsRequired()
-                        .HasConstraintName("fk_account_tokens_accounts_user_id");
-                });
-
-            modelBuilder.Entity("Interview.Data.Model.MatchRow", b =>
-                {
-                    b.Navigation("Seats");
-                });
+        modelBuilder.HasAnnotation("ProductVersion", "11.0.1");
+
+        modelBuilder.Entity("Interview.Data.Accounts.Account", b =>
+            {
+                b.Property<Guid>("Id")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<int>("AccessFailedCount")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("access_failed_count");
+
+                b.Property<long?>("BlockedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("blocked_at");
+
+                b.Property<string>("ConcurrencyStamp")
+                    .IsConcurrencyToken()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("concurrency_stamp");
+
+                b.Property<string>("Email")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("email");
+
+                b.Property<bool>("EmailConfirmed")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("email_confirmed");
+
+                b.Property<bool>("IsOperator")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("is_operator");
+
+                b.Property<bool>("LockoutEnabled")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("lockout_enabled");
+
+                b.Property<long?>("LockoutEnd")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("lockout_end");
+
+                b.Property<string>("NormalizedEmail")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("normalized_email");
+
+                b.Property<string>("PasswordHash")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("password_hash");
+
+                b.Property<string>("SecurityStamp")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("security_stamp");
+
+                b.Property<long?>("SeenAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("seen_at");
+
+                b.Property<bool>("TwoFactorEnabled")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("two_factor_enabled");
+
+                b.HasKey("Id")
+                    .HasName("pk_accounts");
+
+                b.HasIndex("IsOperator")
+                    .HasDatabaseName("ix_accounts_is_operator")
+                    .HasFilter("is_operator");
+
+                b.HasIndex("NormalizedEmail")
+                    .IsUnique()
+                    .HasDatabaseName("ix_accounts_normalized_email");
+
+                b.ToTable("accounts");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.AnnouncementRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<long>("EndsAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("ends_at");
+
+                b.Property<string>("Text")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("text");
+
+                b.HasKey("Id")
+                    .HasName("pk_announcements");
+
+                b.ToTable("announcements");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.ApiAnswerRow", b =>
+            {
+                b.Property<Guid>("By")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("by");
+
+                b.Property<string>("RequestHash")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("request_hash");
+
+                b.Property<byte[]>("Answer")
+                    .IsRequired()
+                    .HasColumnType("BLOB")
+                    .HasColumnName("answer");
+
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("at");
+
+                b.Property<Guid>("OrganizationId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("organization_id");
+
+                b.HasKey("By", "RequestHash")
+                    .HasName("pk_api_answers");
+
+                b.ToTable("api_answers");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.ApiKeyRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<long>("CreatedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("created_at");
+
+                b.Property<string>("KeyHash")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("key_hash");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("name");
+
+                b.Property<Guid>("OrganizationId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("organization_id");
+
+                b.Property<string>("Scopes")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("scopes");
+
+                b.HasKey("Id")
+                    .HasName("pk_api_keys");
+
+                b.HasIndex("KeyHash")
+                    .IsUnique()
+                    .HasDatabaseName("ix_api_keys_key_hash");
+
+                b.HasIndex("OrganizationId")
+                    .HasDatabaseName("ix_api_keys_organization_id");
+
+                b.ToTable("api_keys");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.AppliedUpgradeRow", b =>
+            {
+                b.Property<int>("Step")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("step");
+
+                b.HasKey("Step")
+                    .HasName("pk_applied_upgrades");
+
+                b.ToTable("applied_upgrades");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.AssessmentRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<string>("AdvanceMessage")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("advance_message");
+
+                b.Property<string>("DeclineMessage")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("decline_message");
+
+                b.Property<long?>("DeletionWarnedOf")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("deletion_warned_of");
+
+                b.Property<bool>("HasOneReviewer")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("has_one_reviewer");
+
+                b.Property<bool>("IsClosed")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("is_closed");
+
+                b.Property<bool>("IsInterviewOnly")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("is_interview_only");
+
+                b.Property<string>("OpenKeyHash")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("open_key_hash");
+
+                b.Property<int>("OpenMost")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("open_most");
+
+                b.Property<Guid>("OrganizationId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("organization_id");
+
+                b.Property<double?>("PassingScore")
+                    .HasColumnType("REAL")
+                    .HasColumnName("passing_score");
+
+                b.Property<Guid?>("ReplacedBy")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("replaced_by");
+
+                b.Property<Guid>("SetId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("set_id");
+
+                b.Property<int?>("UpdatedVersion")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("updated_version");
+
+                b.Property<int>("Version")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("version");
+
+                b.Property<string>("VersionMap")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("version_map");
+
+                b.ComplexProperty(typeof(Dictionary<string, object>), "Terms", "Interview.Data.Model.AssessmentRow.Terms#AssessmentTerms", b1 =>
+                    {
+                        b1.IsRequired();
+
+                        b1.Property<long>("ClosesAt")
+                            .HasColumnType("INTEGER")
+                            .HasColumnName("closes_at");
+
+                        b1.Property<string>("ContactEmail")
+                            .IsRequired()
+                            .HasColumnType("TEXT")
+                            .HasColumnName("contact_email");
+
+                        b1.Property<string>("ContactName")
+                            .IsRequired()
+                            .HasColumnType("TEXT")
+                            .HasColumnName("contact_name");
+
+                        b1.Property<int?>("DaysToStart")
+                            .HasColumnType("INTEGER")
+                            .HasColumnName("days_to_start");
+
+                        b1.Property<string>("EmailText")
+                            .IsRequired()
+                            .HasColumnType("TEXT")
+                            .HasColumnName("email_text");
+
+                        b1.Property<int>("ExtraPercentMost")
+                            .HasColumnType("INTEGER")
+                            .HasColumnName("extra_percent_most");
+
+                        b1.Property<string>("Help")
+                            .HasColumnType("TEXT")
+                            .HasColumnName("help");
+
+                        b1.Property<long>("KeepUntil")
+                            .HasColumnType("INTEGER")
+                            .HasColumnName("keep_until");
+
+                        b1.Property<int>("Minutes")
+                            .HasColumnType("INTEGER")
+                            .HasColumnName("minutes");
+
+                        b1.Property<long>("OpensAt")
+                            .HasColumnType("INTEGER")
+                            .HasColumnName("opens_at");
+
+                        b1.Property<bool>("RecordsFocus")
+                            .HasColumnType("INTEGER")
+                            .HasColumnName("records_focus");
+
+                        b1.Property<bool>("RecordsPastes")
+                            .HasColumnType("INTEGER")
+                            .HasColumnName("records_pastes");
+
+                        b1.Property<bool>("Reminds")
+                            .HasColumnType("INTEGER")
+                            .HasColumnName("reminds");
+
+                        b1.Property<string>("Shows")
+                            .IsRequired()
+                            .HasColumnType("TEXT")
+                            .HasColumnName("shows");
+
+                        b1.Property<bool>("SkipsDemographicSurvey")
+                            .HasColumnType("INTEGER")
+                            .HasColumnName("skips_demographic_survey");
+
+                        b1.Property<string>("TimeZone")
+                            .HasColumnType("TEXT")
+                            .HasColumnName("time_zone");
+
+                        b1.Property<string>("Title")
+                            .IsRequired()
+                            .HasColumnType("TEXT")
+                            .HasColumnName("title");
+
+                        b1.Property<string>("Welcome")
+                            .IsRequired()
+                            .HasColumnType("TEXT")
+                            .HasColumnName("welcome");
+                    });
+
+                b.HasKey("Id")
+                    .HasName("pk_assessments");
+
+                b.HasIndex("OpenKeyHash")
+                    .IsUnique()
+                    .HasDatabaseName("ix_assessments_open_key_hash");
+
+                b.HasIndex("OrganizationId", "Id")
+                    .HasDatabaseName("ix_assessments_organization_id_id");
+
+                b.ToTable("assessments");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.AttemptRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("at");
+
+                b.Property<int?>("Certainty")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("certainty");
+
+                b.Property<string>("ContentHash")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("content_hash");
+
+                b.Property<int>("Hints")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("hints");
+
+                b.Property<bool>("MovesSchedule")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("moves_schedule");
+
+                b.Property<int?>("Place")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("place");
+
+                b.Property<string>("QuestionId")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("question_id");
+
+                b.Property<string>("Reread")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("reread");
+
+                b.Property<string>("Response")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("response");
+
+                b.Property<double>("Score")
+                    .HasColumnType("REAL")
+                    .HasColumnName("score");
+
+                b.Property<long>("Seed")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("seed");
+
+                b.Property<Guid?>("SessionId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("session_id");
+
+                b.Property<int?>("TookMs")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("took_ms");
+
+                b.Property<int>("Try")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("try");
+
+                b.Property<Guid>("UserId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("user_id");
+
+                b.Property<string>("Verdict")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("verdict");
+
+                b.HasKey("Id")
+                    .HasName("pk_attempts");
+
+                b.HasIndex("SessionId", "Place", "Try")
+                    .IsUnique()
+                    .HasDatabaseName("ix_attempts_session_id_place_try");
+
+                b.HasIndex("UserId", "SessionId", "QuestionId")
+                    .HasDatabaseName("ix_attempts_user_id_session_id_question_id")
+                    .HasFilter("verdict IS NOT NULL");
+
+                b.HasIndex("UserId", "At", "SessionId", "Place", "Try", "QuestionId", "Score", "Certainty", "TookMs", "MovesSchedule")
+                    .HasDatabaseName("ix_attempts_past");
+
+                b.ToTable("attempts");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.AuditEntryRow", b =>
+            {
+                b.Property<Guid>("OrganizationId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("organization_id");
+
+                b.Property<Guid>("Id")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<string>("Act")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("act");
+
+                b.Property<int?>("Affected")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("affected");
+
+                b.Property<string>("After")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("after");
+
+                b.Property<Guid?>("AssessmentId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("assessment_id");
+
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("at");
+
+                b.Property<string>("Before")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("before");
+
+                b.Property<Guid>("By")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("by");
+
+                b.Property<int?>("CandidateNumber")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("candidate_number");
+
+                b.Property<string>("Detail")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("detail");
+
+                b.Property<string>("Reason")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("reason");
+
+                b.Property<Guid>("Subject")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("subject");
+
+                b.HasKey("OrganizationId", "Id")
+                    .HasName("pk_audit_entries");
+
+                b.HasIndex("AssessmentId", "At")
+                    .HasDatabaseName("ix_audit_entries_assessment_id_at");
+
+                b.HasIndex("AssessmentId", "CandidateNumber")
+                    .HasDatabaseName("ix_audit_entries_assessment_id_candidate_number");
+
+                b.ToTable("audit_entries");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.CandidateInterviewRow", b =>
+            {
+                b.Property<Guid>("CandidateId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("candidate_id");
+
+                b.Property<Guid>("SessionId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("session_id");
+
+                b.Property<Guid>("InterviewerId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("interviewer_id");
+
+                b.Property<string>("Notes")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("notes");
+
+                b.Property<string>("OpenerMarks")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("opener_marks");
+
+                b.HasKey("CandidateId", "SessionId")
+                    .HasName("pk_candidate_interviews");
+
+                b.HasIndex("SessionId")
+                    .IsUnique()
+                    .HasDatabaseName("ix_candidate_interviews_session_id");
+
+                b.ToTable("candidate_interviews");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.CandidateLinkRow", b =>
+            {
+                b.Property<Guid>("CandidateId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("candidate_id");
+
+                b.Property<Guid>("PersonId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("person_id");
+
+                b.HasKey("CandidateId")
+                    .HasName("pk_candidate_links");
+
+                b.HasIndex("PersonId")
+                    .HasDatabaseName("ix_candidate_links_person_id");
+
+                b.ToTable("candidate_links");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.CandidateRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<Guid>("AssessmentId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("assessment_id");
+
+                b.Property<bool>("AwaitsReminder")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("awaits_reminder");
+
+                b.Property<Guid?>("BrowserId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("browser_id");
+
+                b.Property<long?>("Deadline")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("deadline");
+
+                b.Property<string>("Decision")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("decision");
+
+                b.Property<string>("DecisionEmailState")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("decision_email_state");
+
+                b.Property<string>("DecisionMessage")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("decision_message");
+
+                b.Property<long?>("DecisionSentAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("decision_sent_at");
+
+                b.Property<long?>("DeletionAskedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("deletion_asked_at");
+
+                b.Property<string>("DismissedDecision")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("dismissed_decision");
+
+                b.Property<string>("Email")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("email");
+
+                b.Property<string>("EmailState")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("email_state");
+
+                b.Property<string>("ExternalId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("external_id");
+
+                b.Property<int>("ExtraMinutes")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("extra_minutes");
+
+                b.Property<bool>("HasAnsweredGroups")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("has_answered_groups");
+
+                b.Property<bool>("HasSharedEmail")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("has_shared_email");
+
+                b.Property<bool>("IsColleague")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("is_colleague");
+
+                b.Property<bool>("IsEmailProven")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("is_email_proven");
+
+                b.Property<bool>("IsFinished")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("is_finished");
+
+                b.Property<bool>("IsFromOpenLink")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("is_from_open_link");
+
+                b.Property<string>("KeyHash")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("key_hash");
+
+                b.Property<Guid?>("LearnerId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("learner_id");
+
+                b.Property<byte[]>("LockedKey")
+                    .HasColumnType("BLOB")
+                    .HasColumnName("locked_key");
+
+                b.Property<string>("Name")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("name");
+
+                b.Property<int>("Number")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("number");
+
+                b.Property<string>("Openers")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("openers");
+
+                b.Property<int?>("PublishedStatus")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("published_status");
+
+                b.Property<int?>("ReopenedMinutes")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("reopened_minutes");
+
+                b.Property<long?>("ResultDueAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("result_due_at");
+
+                b.Property<string>("SentDecision")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("sent_decision");
+
+                b.Property<Guid?>("SessionId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("session_id");
+
+                b.Property<string>("ToldGroup")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("told_group");
+
+                b.Property<string>("ToldResult")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("told_result");
+
+                b.Property<string>("Tracker")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("tracker");
+
+                b.Property<string>("TrackerAddress")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("tracker_address");
+
+                b.HasKey("Id")
+                    .HasName("pk_candidates");
+
+                b.HasIndex("BrowserId")
+                    .HasDatabaseName("ix_candidates_browser_id");
+
+                b.HasIndex("KeyHash")
+                    .IsUnique()
+                    .HasDatabaseName("ix_candidates_key_hash");
+
+                b.HasIndex("ResultDueAt")
+                    .HasDatabaseName("ix_candidates_result_due_at")
+                    .HasFilter("result_due_at IS NOT NULL");
+
+                b.HasIndex("SessionId")
+                    .HasDatabaseName("ix_candidates_session_id");
+
+                b.HasIndex("AssessmentId", "Name")
+                    .HasDatabaseName("ix_candidates_assessment_id_name")
+                    .HasFilter("name IS NULL");
+
+                b.HasIndex("AssessmentId", "Number")
+                    .IsUnique()
+                    .HasDatabaseName("ix_candidates_assessment_id_number");
+
+                b.HasIndex("PublishedStatus", "AssessmentId")
+                    .HasDatabaseName("ix_candidates_published_status_assessment_id");
+
+                b.ToTable("candidates");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.ContentRow", b =>
+            {
+                b.Property<string>("Hash")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("hash");
+
+                b.Property<string>("PreviousRevisedSource")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("previous_revised_source");
+
+                b.Property<string>("QuestionId")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("question_id");
+
+                b.Property<int>("ReaderVersion")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("reader_version");
+
+                b.Property<string>("RevisedSource")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("revised_source");
+
+                b.Property<string>("Source")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("source");
+
+                b.HasKey("Hash")
+                    .HasName("pk_contents");
+
+                b.HasIndex("QuestionId")
+                    .HasDatabaseName("ix_contents_question_id");
+
+                b.HasIndex("ReaderVersion")
+                    .HasDatabaseName("ix_contents_reader_version")
+                    .HasFilter("reader_version = 0");
+
+                b.ToTable("contents");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.CorrectionRow", b =>
+            {
+                b.Property<Guid>("AssessmentId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("assessment_id");
+
+                b.Property<string>("ContentHash")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("content_hash");
+
+                b.Property<string>("CorrectedHash")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("corrected_hash");
+
+                b.Property<string>("Entries")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("entries");
+
+                b.Property<string>("QuestionId")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("question_id");
+
+                b.HasKey("AssessmentId", "ContentHash")
+                    .HasName("pk_corrections");
+
+                b.ToTable("corrections");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.DatabaseOriginRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<long>("CreatedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("created_at");
+
+                b.HasKey("Id")
+                    .HasName("pk_database_origins");
+
+                b.ToTable("database_origins");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.DecisionRow", b =>
+            {
+                b.Property<Guid>("CandidateId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("candidate_id");
+
+                b.Property<Guid>("Id")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("at");
+
+                b.Property<Guid>("By")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("by");
+
+                b.Property<string>("Decision")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("decision");
+
+                b.Property<bool>("IsRoundKnown")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("is_round_known");
+
+                b.Property<string>("Reason")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("reason");
+
+                b.HasKey("CandidateId", "Id")
+                    .HasName("pk_decisions");
+
+                b.ToTable("decisions");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.DeletionRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("at");
+
+                b.Property<string>("Item")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("item");
+
+                b.Property<string>("Kind")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("kind");
+
+                b.Property<Guid>("Subject")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("subject");
+
+                b.HasKey("Id")
+                    .HasName("pk_deletions");
+
+                b.HasIndex("Subject")
+                    .HasDatabaseName("ix_deletions_subject");
+
+                b.ToTable("deletions");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.DeliveryRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<string>("Body")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("body");
+
+                b.Property<long>("CreatedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("created_at");
+
+                b.Property<long?>("DeliveredAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("delivered_at");
+
+                b.Property<long?>("DueAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("due_at");
+
+                b.Property<string>("Event")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("event");
+
+                b.Property<string>("Outcome")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("outcome");
+
+                b.Property<int>("Tries")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("tries");
+
+                b.Property<Guid>("WebhookId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("webhook_id");
+
+                b.HasKey("Id")
+                    .HasName("pk_deliveries");
+
+                b.HasIndex("DueAt")
+                    .HasDatabaseName("ix_deliveries_due_at")
+                    .HasFilter("due_at IS NOT NULL");
+
+                b.HasIndex("WebhookId", "Id")
+                    .HasDatabaseName("ix_deliveries_webhook_id_id");
+
+                b.ToTable("deliveries");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.DraftRow", b =>
+            {
+                b.Property<Guid>("UserId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("user_id");
+
+                b.Property<string>("Name")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("name");
+
+                b.Property<long>("ChangedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("changed_at");
+
+                b.Property<int>("Number")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("number");
+
+                b.Property<string>("Text")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("text");
+
+                b.HasKey("UserId", "Name")
+                    .HasName("pk_drafts");
+
+                b.HasIndex("ChangedAt")
+                    .HasDatabaseName("ix_drafts_changed_at");
+
+                b.ToTable("drafts");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.EmailRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<Guid?>("AccountId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("account_id");
+
+                b.Property<Guid?>("CandidateId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("candidate_id");
+
+                b.Property<long>("DueAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("due_at");
+
+                b.Property<long>("ExpiresAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("expires_at");
+
+                b.Property<Guid?>("InterviewId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("interview_id");
+
+                b.Property<string>("Later")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("later");
+
+                b.Property<byte[]>("Locked")
+                    .IsRequired()
+                    .HasColumnType("BLOB")
+                    .HasColumnName("locked");
+
+                b.Property<int>("Tries")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("tries");
+
+                b.HasKey("Id")
+                    .HasName("pk_emails");
+
+                b.HasIndex("AccountId")
+                    .HasDatabaseName("ix_emails_account_id");
+
+                b.HasIndex("CandidateId")
+                    .HasDatabaseName("ix_emails_candidate_id");
+
+                b.HasIndex("DueAt")
+                    .HasDatabaseName("ix_emails_due_at");
+
+                b.ToTable("emails");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.EstimateRow", b =>
+            {
+                b.Property<Guid>("AssessmentId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("assessment_id");
+
+                b.Property<Guid>("MemberId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("member_id");
+
+                b.Property<int>("Slot")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("slot");
+
+                b.Property<int>("Estimate")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("estimate");
+
+                b.Property<bool>("FollowsScores")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("follows_scores");
+
+                b.HasKey("AssessmentId", "MemberId", "Slot")
+                    .HasName("pk_estimates");
+
+                b.ToTable("estimates");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.EvidenceRow", b =>
+            {
+                b.Property<Guid>("CandidateId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("candidate_id");
+
+                b.Property<Guid>("Id")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("at");
+
+                b.Property<string>("Kind")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("kind");
+
+                b.Property<int>("Size")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("size");
+
+                b.HasKey("CandidateId", "Id")
+                    .HasName("pk_evidence");
+
+                b.ToTable("evidence");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.GroupCountRow", b =>
+            {
+                b.Property<Guid>("AssessmentId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("assessment_id");
+
+                b.Property<bool>("IsAdvanced")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("is_advanced");
+
+                b.Property<string>("Name")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("name");
+
+                b.Property<int>("Count")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("count");
+
+                b.HasKey("AssessmentId", "IsAdvanced", "Name")
+                    .HasName("pk_group_counts");
+
+                b.ToTable("group_counts");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.HeartbeatRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("at");
+
+                b.HasKey("Id")
+                    .HasName("pk_heartbeats");
+
+                b.ToTable("heartbeats");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.InterviewBoardRow", b =>
+            {
+                b.Property<Guid>("InterviewId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("interview_id");
+
+                b.Property<string>("Drawing")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("drawing");
+
+                b.Property<int>("Number")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("number");
+
+                b.HasKey("InterviewId")
+                    .HasName("pk_interview_boards");
+
+                b.ToTable("interview_boards");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.InterviewDecisionRow", b =>
+            {
+                b.Property<Guid>("InterviewId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("interview_id");
+
+                b.Property<Guid>("Id")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("at");
+
+                b.Property<Guid>("By")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("by");
+
+                b.Property<string>("Decision")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("decision");
+
+                b.Property<string>("Reason")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("reason");
+
+                b.HasKey("InterviewId", "Id")
+                    .HasName("pk_interview_decisions");
+
+                b.ToTable("interview_decisions");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.ItemEventRow", b =>
+            {
+                b.Property<Guid>("ItemId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("item_id");
+
+                b.Property<Guid>("Id")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("at");
+
+                b.Property<Guid>("By")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("by");
+
+                b.Property<string>("Comment")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("comment");
+
+                b.Property<string>("ContentHash")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("content_hash");
+
+                b.Property<Guid>("OrganizationId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("organization_id");
+
+                b.Property<string>("Source")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("source");
+
+                b.Property<string>("Step")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("step");
+
+                b.HasKey("ItemId", "Id")
+                    .HasName("pk_item_events");
+
+                b.ToTable("item_events");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.JoinRuleRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<string>("Domain")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("domain");
+
+                b.Property<Guid>("OrganizationId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("organization_id");
+
+                b.Property<string>("Provider")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("provider");
+
+                b.Property<string>("Role")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("role");
+
+                b.HasKey("Id")
+                    .HasName("pk_join_rules");
+
+                b.HasIndex("Provider", "Domain")
+                    .HasDatabaseName("ix_join_rules_provider_domain");
+
+                b.HasIndex("OrganizationId", "Provider", "Domain")
+                    .IsUnique()
+                    .HasDatabaseName("ix_join_rules_organization_id_provider_domain");
+
+                b.ToTable("join_rules");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.KeptItemRow", b =>
+            {
+                b.Property<Guid>("UserId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("user_id");
+
+                b.Property<string>("Item")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("item");
+
+                b.Property<long>("ChangedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("changed_at");
+
+                b.Property<bool>("IsBookmarked")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("is_bookmarked");
+
+                b.Property<bool>("IsRead")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("is_read");
+
+                b.Property<string>("Note")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("note");
+
+                b.HasKey("UserId", "Item")
+                    .HasName("pk_kept_items");
+
+                b.ToTable("kept_items");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.LiveInterviewRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<long?>("CanceledAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("canceled_at");
+
+                b.Property<Guid>("CandidateId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("candidate_id");
+
+                b.Property<long>("CreatedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("created_at");
+
+                b.Property<Guid?>("CreatedBy")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("created_by");
+
+                b.Property<string>("Decision")
+                    .IsRequired()
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("TEXT")
+                    .HasDefaultValue("Open")
+                    .HasColumnName("decision");
+
+                b.Property<string>("DecisionEmailState")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("decision_email_state");
+
+                b.Property<string>("DecisionMessage")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("decision_message");
+
+                b.Property<long?>("DecisionSentAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("decision_sent_at");
+
+                b.Property<string>("DismissedDecision")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("dismissed_decision");
+
+                b.Property<long?>("EndedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("ended_at");
+
+                b.Property<string>("FrozenReport")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("frozen_report");
+
+                b.Property<bool>("HasLegacyDecision")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("has_legacy_decision");
+
+                b.Property<string>("Items")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("items");
+
+                b.Property<string>("Key")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("key");
+
+                b.Property<string>("SentDecision")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("sent_decision");
+
+                b.Property<Guid>("SetId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("set_id");
+
+                b.Property<long?>("ShownAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("shown_at");
+
+                b.Property<int?>("ShownPlace")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("shown_place");
+
+                b.Property<bool>("ShowsBoard")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("shows_board");
+
+                b.Property<bool>("ShowsWidget")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("shows_widget");
+
+                b.Property<long?>("StartedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("started_at");
+
+                b.Property<int>("Version")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("version");
+
+                b.HasKey("Id")
+                    .HasName("pk_live_interviews");
+
+                b.HasIndex("CandidateId")
+                    .HasDatabaseName("ix_live_interviews_candidate_id");
+
+                b.HasIndex("Key")
+                    .IsUnique()
+                    .HasDatabaseName("ix_live_interviews_key");
+
+                b.HasIndex("SetId")
+                    .HasDatabaseName("ix_live_interviews_set_id");
+
+                b.ToTable("live_interviews");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.MarkerRow", b =>
+            {
+                b.Property<Guid>("AssessmentId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("assessment_id");
+
+                b.Property<Guid>("MemberId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("member_id");
+
+                b.Property<bool>("Marks")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("marks");
+
+                b.HasKey("AssessmentId", "MemberId")
+                    .HasName("pk_markers");
+
+                b.ToTable("markers");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.MatchRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<long>("AnswerBy")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("answer_by");
+
+                b.Property<string>("CallKey")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("call_key");
+
+                b.Property<long?>("EndedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("ended_at");
+
+                b.Property<bool>("HasBegun")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("has_begun");
+
+                b.Property<string>("Kind")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("kind");
+
+                b.Property<string>("Link")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("link");
+
+                b.Property<int>("Minutes")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("minutes");
+
+                b.Property<int>("Moves")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("moves");
+
+                b.Property<int>("Rounds")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("rounds");
+
+                b.Property<long>("StartsAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("starts_at");
+
+                b.Property<string>("State")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("state");
+
+                b.Property<long?>("WaitsSince")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("waits_since");
+
+                b.HasKey("Id")
+                    .HasName("pk_matches");
+
+                b.HasIndex("State", "EndedAt")
+                    .HasDatabaseName("ix_matches_state_ended_at");
+
+                b.ToTable("matches");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.MatchSeatRow", b =>
+            {
+                b.Property<Guid>("MatchId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("match_id");
+
+                b.Property<Guid>("UserId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("user_id");
+
+                b.Property<long?>("ArrivedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("arrived_at");
+
+                b.Property<bool>("AsksFirst")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("asks_first");
+
+                b.Property<string>("Excuse")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("excuse");
+
+                b.Property<string>("Feedback")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("feedback");
+
+                b.Property<long?>("FeedbackDueAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("feedback_due_at");
+
+                b.Property<long?>("FeedbackShownAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("feedback_shown_at");
+
+                b.Property<bool>("HasAgreed")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("has_agreed");
+
+                b.Property<bool>("HasEnded")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("has_ended");
+
+                b.Property<bool>("HasSentFeedback")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("has_sent_feedback");
+
+                b.Property<bool?>("IsKept")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("is_kept");
+
+                b.Property<bool>("IsNeverAgain")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("is_never_again");
+
+                b.Property<bool>("IsReminded")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("is_reminded");
+
+                b.Property<bool>("IsReportUnread")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("is_report_unread");
+
+                b.Property<bool>("IsUnaware")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("is_unaware");
+
+                b.Property<string>("Level")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("level");
+
+                b.Property<string>("Mock")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("mock");
+
+                b.Property<bool>("MustConfirm")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("must_confirm");
+
+                b.Property<string>("News")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("news");
+
+                b.Property<string>("Note")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("note");
+
+                b.Property<bool>("OwesInterview")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("owes_interview");
+
+                b.Property<long?>("RemindAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("remind_at");
+
+                b.Property<string>("Report")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("report");
+
+                b.Property<string>("ReportText")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("report_text");
+
+                b.Property<Guid?>("RoundId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("round_id");
+
+                b.Property<long?>("SeenAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("seen_at");
+
+                b.Property<bool>("WasLooking")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("was_looking");
+
+                b.HasKey("MatchId", "UserId")
+                    .HasName("pk_match_seats");
+
+                b.HasIndex("FeedbackDueAt")
+                    .HasDatabaseName("ix_match_seats_feedback_due_at")
+                    .HasFilter("feedback_due_at IS NOT NULL");
+
+                b.HasIndex("IsReportUnread")
+                    .HasDatabaseName("ix_match_seats_is_report_unread")
+                    .HasFilter("is_report_unread");
+
+                b.HasIndex("News")
+                    .HasDatabaseName("ix_match_seats_news")
+                    .HasFilter("news IS NOT NULL");
+
+                b.HasIndex("UserId")
+                    .HasDatabaseName("ix_match_seats_user_id");
+
+                b.ToTable("match_seats");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.MemberInvitationRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<long>("ExpiresAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("expires_at");
+
+                b.Property<string>("KeyHash")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("key_hash");
+
+                b.Property<Guid>("OrganizationId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("organization_id");
+
+                b.Property<string>("Role")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("role");
+
+                b.HasKey("Id")
+                    .HasName("pk_member_invitations");
+
+                b.HasIndex("KeyHash")
+                    .IsUnique()
+                    .HasDatabaseName("ix_member_invitations_key_hash");
+
+                b.HasIndex("OrganizationId")
+                    .HasDatabaseName("ix_member_invitations_organization_id");
+
+                b.ToTable("member_invitations");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.MemberRow", b =>
+            {
+                b.Property<Guid>("OrganizationId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("organization_id");
+
+                b.Property<Guid>("UserId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("user_id");
+
+                b.Property<string>("Assessments")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("assessments");
+
+                b.Property<long>("JoinedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("joined_at");
+
+                b.Property<string>("Role")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("role");
+
+                b.Property<long?>("ToldAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("told_at");
+
+                b.Property<int?>("Wanted")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("wanted");
+
+                b.HasKey("OrganizationId", "UserId")
+                    .HasName("pk_members");
+
+                b.HasIndex("UserId")
+                    .HasDatabaseName("ix_members_user_id");
+
+                b.ToTable("members");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.MockEventRow", b =>
+            {
+                b.Property<Guid>("SessionId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("session_id");
+
+                b.Property<int>("Number")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("number");
+
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("at");
+
+                b.Property<string>("By")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("by");
+
+                b.Property<string>("Kind")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("kind");
+
+                b.Property<string>("Text")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("text");
+
+                b.HasKey("SessionId", "Number")
+                    .HasName("pk_mock_events");
+
+                b.ToTable("mock_events");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.MockPaperRow", b =>
+            {
+                b.Property<Guid>("SessionId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("session_id");
+
+                b.Property<string>("Paper")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("paper");
+
+                b.Property<string>("LateText")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("late_text");
+
+                b.Property<int>("Number")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("number");
+
+                b.Property<string>("Text")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("text");
+
+                b.HasKey("SessionId", "Paper")
+                    .HasName("pk_mock_papers");
+
+                b.ToTable("mock_papers");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.MockSessionRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<Guid?>("CandidateId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("candidate_id");
+
+                b.Property<string>("ContentHash")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("content_hash");
+
+                b.Property<long>("CreatedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("created_at");
+
+                b.Property<string>("FrozenReport")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("frozen_report");
+
+                b.Property<Guid?>("InterviewerId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("interviewer_id");
+
+                b.Property<string>("InviteKey")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("invite_key");
+
+                b.Property<bool>("IsAssessed")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("is_assessed");
+
+                b.Property<int>("LastChange")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("last_change");
+
+                b.Property<string>("Level")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("level");
+
+                b.Property<Guid?>("MatchId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("match_id");
+
+                b.Property<int>("Minutes")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("minutes");
+
+                b.Property<string>("Mock")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("mock");
+
+                b.Property<long?>("ScheduledFor")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("scheduled_for");
+
+                b.Property<string>("ShareKey")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("share_key");
+
+                b.HasKey("Id")
+                    .HasName("pk_mock_sessions");
+
+                b.HasIndex("InviteKey")
+                    .IsUnique()
+                    .HasDatabaseName("ix_mock_sessions_invite_key");
+
+                b.HasIndex("ShareKey")
+                    .IsUnique()
+                    .HasDatabaseName("ix_mock_sessions_share_key");
+
+                b.HasIndex("CandidateId", "Id")
+                    .HasDatabaseName("ix_mock_sessions_candidate_id_id");
+
+                b.HasIndex("InterviewerId", "Id")
+                    .HasDatabaseName("ix_mock_sessions_interviewer_id_id");
+
+                b.ToTable("mock_sessions");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.MockVersionRow", b =>
+            {
+                b.Property<Guid>("SessionId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("session_id");
+
+                b.Property<string>("Paper")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("paper");
+
+                b.Property<int>("Number")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("number");
+
+                b.Property<string>("Text")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("text");
+
+                b.Property<long>("Until")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("until");
+
+                b.HasKey("SessionId", "Paper", "Number")
+                    .HasName("pk_mock_versions");
+
+                b.ToTable("mock_versions");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.NodeRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<string>("Figures")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("figures");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("name");
+
+                b.Property<long>("SeenAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("seen_at");
+
+                b.Property<bool>("TracksAnswerRevisions")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("tracks_answer_revisions");
+
+                b.Property<bool>("TracksLearnerRevisions")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("tracks_learner_revisions");
+
+                b.HasKey("Id")
+                    .HasName("pk_nodes");
+
+                b.ToTable("nodes");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.NoticeRow", b =>
+            {
+                b.Property<Guid>("OrganizationId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("organization_id");
+
+                b.Property<Guid>("UserId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("user_id");
+
+                b.Property<Guid>("Id")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<long>("DueAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("due_at");
+
+                b.Property<int>("Kind")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("kind");
+
+                b.Property<Guid>("Subject")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("subject");
+
+                b.HasKey("OrganizationId", "UserId", "Id")
+                    .HasName("pk_notices");
+
+                b.HasIndex("DueAt")
+                    .HasDatabaseName("ix_notices_due_at");
+
+                b.ToTable("notices");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.OrganizationRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<long>("CreatedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("created_at");
+
+                b.Property<bool>("LacksReservedQuestions")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("lacks_reserved_questions");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("name");
+
+                b.Property<bool>("ReviewsSets")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("reviews_sets");
+
+                b.Property<bool>("SkipsQuestionApproval")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("skips_question_approval");
+
+                b.HasKey("Id")
+                    .HasName("pk_organizations");
+
+                b.ToTable("organizations");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.OwnPictureRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<byte[]>("Bytes")
+                    .IsRequired()
+                    .HasColumnType("BLOB")
+                    .HasColumnName("bytes");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("name");
+
+                b.Property<Guid>("OwnerId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("owner_id");
+
+                b.Property<string>("OwnerKind")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("owner_kind");
+
+                b.HasKey("Id")
+                    .HasName("pk_own_pictures");
+
+                b.HasIndex("OwnerId", "Name")
+                    .HasDatabaseName("ix_own_pictures_owner_id_name");
+
+                b.ToTable("own_pictures");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.OwnQuestionRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<long>("ChangedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("changed_at");
+
+                b.Property<string>("ContentHash")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("content_hash");
+
+                b.Property<string>("IncompleteSource")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("incomplete_source");
+
+                b.Property<string>("OptionIds")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("option_ids");
+
+                b.Property<Guid>("OwnerId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("owner_id");
+
+                b.Property<string>("OwnerKind")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("owner_kind");
+
+                b.Property<string>("Source")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("source");
+
+                b.Property<string>("State")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("state");
+
+                b.HasKey("Id")
+                    .HasName("pk_own_questions");
+
+                b.HasIndex("OwnerId", "Id")
+                    .HasDatabaseName("ix_own_questions_owner_id_id");
+
+                b.ToTable("own_questions");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.PanelMemberRow", b =>
+            {
+                b.Property<Guid>("InterviewId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("interview_id");
+
+                b.Property<Guid>("MemberId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("member_id");
+
+                b.Property<long>("AddedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("added_at");
+
+                b.HasKey("InterviewId", "MemberId")
+                    .HasName("pk_panel_members");
+
+                b.HasIndex("MemberId")
+                    .HasDatabaseName("ix_panel_members_member_id");
+
+                b.ToTable("panel_members");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.PartnerRow", b =>
+            {
+                b.Property<Guid>("UserId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("user_id");
+
+                b.Property<long>("ActiveUntil")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("active_until");
+
+                b.Property<long>("AskedAroundAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("asked_around_at");
+
+                b.Property<long>("AskedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("asked_at");
+
+                b.Property<string>("CalendarKey")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("calendar_key");
+
+                b.Property<string>("Hours")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("hours");
+
+                b.Property<long>("InLineSince")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("in_line_since");
+
+                b.Property<long>("InLineUntil")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("in_line_until");
+
+                b.Property<bool>("IsAdult")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("is_adult");
+
+                b.Property<bool>("IsLooking")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("is_looking");
+
+                b.Property<int>("Languages")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("languages");
+
+                b.Property<string>("Level")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("level");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("name");
+
+                b.Property<bool>("TakesQuestions")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("takes_questions");
+
+                b.Property<string>("TimeZone")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("time_zone");
+
+                b.Property<string>("Turns")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("turns");
+
+                b.Property<long?>("WaitsSince")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("waits_since");
+
+                b.Property<string>("Wish")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("wish");
+
+                b.HasKey("UserId")
+                    .HasName("pk_partners");
+
+                b.HasIndex("ActiveUntil")
+                    .HasDatabaseName("ix_partners_active_until");
+
+                b.HasIndex("CalendarKey")
+                    .IsUnique()
+                    .HasDatabaseName("ix_partners_calendar_key");
+
+                b.HasIndex("InLineUntil")
+                    .HasDatabaseName("ix_partners_in_line_until");
+
+                b.ToTable("partners");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.ProblemReportRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("at");
+
+                b.Property<long?>("ClosedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("closed_at");
+
+                b.Property<string>("Item")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("item");
+
+                b.Property<string>("Kind")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("kind");
+
+                b.Property<string>("Text")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("text");
+
+                b.HasKey("Id")
+                    .HasName("pk_problem_reports");
+
+                b.HasIndex("ClosedAt", "Item", "At")
+                    .HasDatabaseName("ix_problem_reports_closed_at_item_at");
+
+                b.ToTable("problem_reports");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.QuestionRatingRow", b =>
+            {
+                b.Property<string>("QuestionId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("question_id");
+
+                b.Property<double>("Deviation")
+                    .HasColumnType("REAL")
+                    .HasColumnName("deviation");
+
+                b.Property<double>("Value")
+                    .HasColumnType("REAL")
+                    .HasColumnName("value");
+
+                b.Property<double>("Volatility")
+                    .HasColumnType("REAL")
+                    .HasColumnName("volatility");
+
+                b.HasKey("QuestionId")
+                    .HasName("pk_question_ratings");
+
+                b.ToTable("question_ratings");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.QuestionSetRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<string>("AdvanceMessage")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("advance_message");
+
+                b.Property<long>("ChangedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("changed_at");
+
+                b.Property<Guid?>("ChangedBy")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("changed_by");
+
+                b.Property<string>("DeclineMessage")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("decline_message");
+
+                b.Property<string>("Draft")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("draft");
+
+                b.Property<bool>("IsArchived")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("is_archived");
+
+                b.Property<bool>("IsInReview")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("is_in_review");
+
+                b.Property<Guid>("OrganizationId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("organization_id");
+
+                b.Property<string>("RequestedUpdate")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("requested_update");
+
+                b.Property<string>("Title")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("title");
+
+                b.HasKey("Id")
+                    .HasName("pk_question_sets");
+
+                b.HasIndex("OrganizationId", "Id")
+                    .HasDatabaseName("ix_question_sets_organization_id_id");
+
+                b.ToTable("question_sets");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.ReportLinkRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<Guid>("AssessmentId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("assessment_id");
+
+                b.Property<long>("ExpiresAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("expires_at");
+
+                b.Property<string>("KeyHash")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("key_hash");
+
+                b.HasKey("Id")
+                    .HasName("pk_report_links");
+
+                b.HasIndex("AssessmentId")
+                    .HasDatabaseName("ix_report_links_assessment_id");
+
+                b.HasIndex("KeyHash")
+                    .IsUnique()
+                    .HasDatabaseName("ix_report_links_key_hash");
+
+                b.ToTable("report_links");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.ReviewRow", b =>
+            {
+                b.Property<Guid>("CandidateId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("candidate_id");
+
+                b.Property<Guid>("ReviewerId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("reviewer_id");
+
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("at");
+
+                b.Property<string>("Comment")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("comment");
+
+                b.Property<string>("Marks")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("marks");
+
+                b.HasKey("CandidateId", "ReviewerId")
+                    .HasName("pk_reviews");
+
+                b.HasIndex("At")
+                    .HasDatabaseName("ix_reviews_at");
+
+                b.ToTable("reviews");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.ScorecardRow", b =>
+            {
+                b.Property<Guid>("InterviewId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("interview_id");
+
+                b.Property<Guid>("MemberId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("member_id");
+
+                b.Property<long?>("AmendedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("amended_at");
+
+                b.Property<int>("AmendmentCount")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("amendment_count");
+
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("at");
+
+                b.Property<string>("Content")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("content");
+
+                b.Property<int?>("FirstRecommendation")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("first_recommendation");
+
+                b.HasKey("InterviewId", "MemberId")
+                    .HasName("pk_scorecards");
+
+                b.ToTable("scorecards");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.SessionItemRow", b =>
+            {
+                b.Property<Guid>("SessionId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("session_id");
+
+                b.Property<int>("Place")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("place");
+
+                b.Property<string>("ContentHash")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("content_hash");
+
+                b.Property<string>("Draft")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("draft");
+
+                b.Property<int?>("DraftLateSeconds")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("draft_late_seconds");
+
+                b.Property<int>("DraftNumber")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("draft_number");
+
+                b.Property<string>("FailedCode")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("failed_code");
+
+                b.Property<int>("Hints")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("hints");
+
+                b.Property<bool>("IsFlagged")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("is_flagged");
+
+                b.Property<bool>("IsShown")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("is_shown");
+
+                b.Property<string>("PassingCode")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("passing_code");
+
+                b.Property<string>("QuestionId")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("question_id");
+
+                b.Property<string>("Reason")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("reason");
+
+                b.Property<string>("Section")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("section");
+
+                b.Property<string>("SectionTitle")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("section_title");
+
+                b.Property<long>("Seed")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("seed");
+
+                b.Property<int?>("SetRow")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("set_row");
+
+                b.HasKey("SessionId", "Place")
+                    .HasName("pk_session_items");
+
+                b.ToTable("session_items");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.SessionRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<bool>("AsksCertainty")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("asks_certainty");
+
+                b.Property<string>("CompensatedOutages")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("compensated_outages");
+
+                b.Property<long?>("Deadline")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("deadline");
+
+                b.Property<long?>("FinishedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("finished_at");
+
+                b.Property<string>("Mode")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("mode");
+
+                b.Property<int>("PausedSeconds")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("paused_seconds");
+
+                b.Property<int>("Position")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("position");
+
+                b.Property<string>("Quiz")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("quiz");
+
+                b.Property<long>("StartedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("started_at");
+
+                b.Property<string>("Title")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("title");
+
+                b.Property<Guid>("UserId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("user_id");
+
+                b.Property<string>("Wishes")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("wishes");
+
+                b.HasKey("Id")
+                    .HasName("pk_sessions");
+
+                b.HasIndex("UserId", "FinishedAt")
+                    .HasDatabaseName("ix_sessions_user_id_finished_at");
+
+                b.HasIndex("UserId", "Mode")
+                    .HasDatabaseName("ix_sessions_user_id_mode");
+
+                b.HasIndex("Quiz", "FinishedAt", "Deadline")
+                    .HasDatabaseName("ix_sessions_quiz_finished_at_deadline")
+                    .HasFilter("deadline IS NOT NULL");
+
+                b.HasIndex("Quiz", "StartedAt", "Deadline")
+                    .HasDatabaseName("ix_sessions_quiz_started_at_deadline")
+                    .HasFilter("deadline IS NOT NULL");
+
+                b.HasIndex("Quiz", "UserId", "StartedAt")
+                    .HasDatabaseName("ix_sessions_quiz_user_id_started_at");
+
+                b.HasIndex("UserId", "StartedAt", "Id")
+                    .HasDatabaseName("ix_sessions_user_id_started_at_id");
+
+                b.ToTable("sessions");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.SetVersionRow", b =>
+            {
+                b.Property<Guid>("SetId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("set_id");
+
+                b.Property<int>("Number")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("number");
+
+                b.Property<string>("Frozen")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("frozen");
+
+                b.Property<long>("PublishedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("published_at");
+
+                b.HasKey("SetId", "Number")
+                    .HasName("pk_set_versions");
+
+                b.ToTable("set_versions");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.SettingsRow", b =>
+            {
+                b.Property<Guid>("UserId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("user_id");
+
+                b.Property<long>("RemindedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("reminded_at");
+
+                b.Property<string>("Zones")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("zones");
+
+                b.ComplexProperty(typeof(Dictionary<string, object>), "Settings", "Interview.Data.Model.SettingsRow.Settings#LearnerSettings", b1 =>
+                    {
+                        b1.IsRequired();
+
+                        b1.Property<bool>("AsksCertainty")
+                            .HasColumnType("INTEGER")
+                            .HasColumnName("asks_certainty");
+
+                        b1.Property<int>("DailyQuestions")
+                            .HasColumnType("INTEGER")
+                            .HasColumnName("daily_questions");
+
+                        b1.Property<double>("DesiredRetention")
+                            .HasColumnType("REAL")
+                            .HasColumnName("desired_retention");
+
+                        b1.Property<bool>("EmailsReviews")
+                            .HasColumnType("INTEGER")
+                            .HasColumnName("emails_reviews");
+
+                        b1.Property<bool>("IgnoresSingleKeys")
+                            .HasColumnType("INTEGER")
+                            .HasColumnName("ignores_single_keys");
+
+                        b1.Property<DateOnly?>("InterviewOn")
+                            .HasColumnType("TEXT")
+                            .HasColumnName("interview_on");
+
+                        b1.Property<string>("Level")
+                            .HasColumnType("TEXT")
+                            .HasColumnName("level");
+
+                        b1.Property<string>("Motion")
+                            .IsRequired()
+                            .HasColumnType("TEXT")
+                            .HasColumnName("motion");
+
+                        b1.Property<string>("Theme")
+                            .IsRequired()
+                            .HasColumnType("TEXT")
+                            .HasColumnName("theme");
+
+                        b1.Property<string>("TimeZone")
+                            .HasColumnType("TEXT")
+                            .HasColumnName("time_zone");
+                    });
+
+                b.HasKey("UserId")
+                    .HasName("pk_settings");
+
+                b.HasIndex("RemindedAt")
+                    .HasDatabaseName("ix_settings_reminded_at")
+                    .HasFilter("emails_reviews");
+
+                b.ToTable("settings");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.ShortInterviewRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<string>("Answers")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("answers");
+
+                b.Property<long>("ChangedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("changed_at");
+
+                b.Property<string>("Curveball")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("curveball");
+
+                b.Property<DateOnly?>("FinishedOn")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("finished_on");
+
+                b.Property<int>("Number")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("number");
+
+                b.Property<string>("Report")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("report");
+
+                b.Property<string>("Topic")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("topic");
+
+                b.Property<Guid>("UserId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("user_id");
+
+                b.Property<int>("Version")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("version");
+
+                b.HasKey("Id")
+                    .HasName("pk_short_interviews");
+
+                b.HasIndex("UserId", "Topic", "Number")
+                    .HasDatabaseName("ix_short_interviews_user_id_topic_number");
+
+                b.ToTable("short_interviews");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.SignInRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<Guid>("AccountId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("account_id");
+
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("at");
+
+                b.Property<string>("Browser")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("browser");
+
+                b.Property<string>("Domain")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("domain");
+
+                b.Property<string>("Provider")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("provider");
+
+                b.Property<long>("SeenAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("seen_at");
+
+                b.Property<string>("Stamp")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("stamp");
+
+                b.HasKey("Id")
+                    .HasName("pk_sign_ins");
+
+                b.HasIndex("AccountId")
+                    .HasDatabaseName("ix_sign_ins_account_id");
+
+                b.ToTable("sign_ins");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.StudyPlanRow", b =>
+            {
+                b.Property<Guid>("UserId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("user_id");
+
+                b.Property<string>("CalendarKey")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("calendar_key");
+
+                b.Property<DateOnly>("First")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("first");
+
+                b.Property<Guid>("Id")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<bool>("IsStopped")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("is_stopped");
+
+                b.Property<int?>("Minutes")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("minutes");
+
+                b.Property<string>("Plan")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("plan");
+
+                b.Property<long>("StartedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("started_at");
+
+                b.Property<string>("Ticks")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("ticks");
+
+                b.Property<string>("TimeZone")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("time_zone");
+
+                b.Property<DateOnly?>("Until")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("until");
+
+                b.Property<int>("Week")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("week");
+
+                b.HasKey("UserId")
+                    .HasName("pk_study_plans");
+
+                b.HasIndex("CalendarKey")
+                    .IsUnique()
+                    .HasDatabaseName("ix_study_plans_calendar_key");
+
+                b.ToTable("study_plans");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.TakeRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("at");
+
+                b.Property<bool>("Counts")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("counts");
+
+                b.Property<DateOnly>("Day")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("day");
+
+                b.Property<string>("Events")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("events");
+
+                b.Property<bool?>("Held")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("held");
+
+                b.Property<int>("Number")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("number");
+
+                b.Property<int>("Points")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("points");
+
+                b.Property<int?>("Said")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("said");
+
+                b.Property<string>("Script")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("script");
+
+                b.Property<string>("Situation")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("situation");
+
+                b.Property<string>("Topic")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("topic");
+
+                b.Property<Guid>("UserId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("user_id");
+
+                b.Property<bool>("WasRun")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("was_run");
+
+                b.HasKey("Id")
+                    .HasName("pk_takes");
+
+                b.HasIndex("UserId", "Topic")
+                    .HasDatabaseName("ix_takes_user_id_topic");
+
+                b.ToTable("takes");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.UserActRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<string>("Act")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("act");
+
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("at");
+
+                b.Property<Guid?>("By")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("by");
+
+                b.Property<Guid>("Subject")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("subject");
+
+                b.HasKey("Id")
+                    .HasName("pk_user_acts");
+
+                b.HasIndex("Subject", "Id")
+                    .HasDatabaseName("ix_user_acts_subject_id");
+
+                b.ToTable("user_acts");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.UserRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<Guid?>("AnswerRevision")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("answer_revision");
+
+                b.Property<long>("CreatedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("created_at");
+
+                b.Property<Guid?>("Revision")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("revision");
+
+                b.HasKey("Id")
+                    .HasName("pk_users");
+
+                b.ToTable("users");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.WebhookRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<string>("Address")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("address");
+
+                b.Property<long>("CreatedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("created_at");
+
+                b.Property<Guid>("OrganizationId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("organization_id");
+
+                b.Property<string>("Secret")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("secret");
+
+                b.Property<string>("Tracker")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("tracker");
+
+                b.HasKey("Id")
+                    .HasName("pk_webhooks");
+
+                b.HasIndex("OrganizationId")
+                    .HasDatabaseName("ix_webhooks_organization_id");
+
+                b.ToTable("webhooks");
+            });
+
+        modelBuilder.Entity("Microsoft.AspNetCore.DataProtection.EntityFrameworkCore.DataProtectionKey", b =>
+            {
+                b.Property<int>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("id");
+
+                b.Property<string>("FriendlyName")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("name");
+
+                b.Property<string>("Xml")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("xml");
+
+                b.HasKey("Id")
+                    .HasName("pk_data_protection_keys");
+
+                b.ToTable("data_protection_keys");
+            });
+
+        modelBuilder.Entity("Microsoft.AspNetCore.Identity.IdentityUserLogin<System.Guid>", b =>
+            {
+                b.Property<string>("LoginProvider")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("login_provider");
+
+                b.Property<string>("ProviderKey")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("provider_key");
+
+                b.Property<string>("ProviderDisplayName")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("provider_display_name");
+
+                b.Property<Guid>("UserId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("user_id");
+
+                b.HasKey("LoginProvider", "ProviderKey")
+                    .HasName("pk_account_logins");
+
+                b.HasIndex("UserId")
+                    .HasDatabaseName("ix_account_logins_user_id");
+
+                b.ToTable("account_logins");
+            });
+
+        modelBuilder.Entity("Microsoft.AspNetCore.Identity.IdentityUserPasskey<System.Guid>", b =>
+            {
+                b.Property<byte[]>("CredentialId")
+                    .HasColumnType("BLOB")
+                    .HasColumnName("credential_id");
+
+                b.Property<Guid>("UserId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("user_id");
+
+                b.HasKey("CredentialId")
+                    .HasName("pk_account_passkeys");
+
+                b.HasIndex("UserId")
+                    .HasDatabaseName("ix_account_passkeys_user_id");
+
+                b.ToTable("account_passkeys");
+            });
+
+        modelBuilder.Entity("Microsoft.AspNetCore.Identity.IdentityUserToken<System.Guid>", b =>
+            {
+                b.Property<Guid>("UserId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("user_id");
+
+                b.Property<string>("LoginProvider")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("login_provider");
+
+                b.Property<string>("Name")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("name");
+
+                b.Property<string>("Value")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("value");
+
+                b.HasKey("UserId", "LoginProvider", "Name")
+                    .HasName("pk_account_tokens");
+
+                b.ToTable("account_tokens");
+            });
+
+        modelBuilder.Entity("Interview.Data.Accounts.Account", b =>
+            {
+                b.HasOne("Interview.Data.Model.UserRow", null)
+                    .WithOne()
+                    .HasForeignKey("Interview.Data.Accounts.Account", "Id")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .IsRequired()
+                    .HasConstraintName("fk_accounts_users_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.ApiAnswerRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                    .WithMany()
+                    .HasForeignKey("OrganizationId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_api_answers_organizations_organization_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.ApiKeyRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                    .WithMany()
+                    .HasForeignKey("OrganizationId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_api_keys_organizations_organization_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.AssessmentRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                    .WithMany()
+                    .HasForeignKey("OrganizationId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_assessments_organizations_organization_id");
+
+                b.HasOne("Interview.Data.Model.SetVersionRow", null)
+                    .WithMany()
+                    .HasForeignKey("SetId", "Version")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .IsRequired()
+                    .HasConstraintName("fk_assessments_set_versions_set_id_version");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.AttemptRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.ContentRow", null)
+                    .WithMany()
+                    .HasForeignKey("ContentHash")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .IsRequired()
+                    .HasConstraintName("fk_attempts_contents_content_hash");
+
+                b.HasOne("Interview.Data.Model.UserRow", null)
+                    .WithMany()
+                    .HasForeignKey("UserId")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .IsRequired()
+                    .HasConstraintName("fk_attempts_users_user_id");
+
+                b.HasOne("Interview.Data.Model.SessionItemRow", null)
+                    .WithMany()
+                    .HasForeignKey("SessionId", "Place")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .HasConstraintName("fk_attempts_session_items_session_id_place");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.AuditEntryRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                    .WithMany()
+                    .HasForeignKey("OrganizationId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_audit_entries_organizations_organization_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.CandidateInterviewRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.CandidateRow", null)
+                    .WithMany()
+                    .HasForeignKey("CandidateId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_candidate_interviews_candidates_candidate_id");
+
+                b.HasOne("Interview.Data.Model.MockSessionRow", null)
+                    .WithMany()
+                    .HasForeignKey("SessionId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_candidate_interviews_mock_sessions_session_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.CandidateLinkRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.CandidateRow", null)
+                    .WithMany()
+                    .HasForeignKey("CandidateId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_candidate_links_candidates_candidate_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.CandidateRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.AssessmentRow", null)
+                    .WithMany()
+                    .HasForeignKey("AssessmentId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_candidates_assessments_assessment_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.CorrectionRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.AssessmentRow", null)
+                    .WithMany()
+                    .HasForeignKey("AssessmentId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_corrections_assessments_assessment_id");
+
+                b.HasOne("Interview.Data.Model.ContentRow", null)
+                    .WithMany()
+                    .HasForeignKey("CorrectedHash")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .IsRequired()
+                    .HasConstraintName("fk_corrections_contents_corrected_hash");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.DecisionRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.CandidateRow", null)
+                    .WithMany()
+                    .HasForeignKey("CandidateId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_decisions_candidates_candidate_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.DeliveryRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.WebhookRow", null)
+                    .WithMany()
+                    .HasForeignKey("WebhookId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_deliveries_webhooks_webhook_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.DraftRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.UserRow", null)
+                    .WithMany()
+                    .HasForeignKey("UserId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_drafts_users_user_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.EmailRow", b =>
+            {
+                b.HasOne("Interview.Data.Accounts.Account", null)
+                    .WithMany()
+                    .HasForeignKey("AccountId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .HasConstraintName("fk_emails_accounts_account_id");
+
+                b.HasOne("Interview.Data.Model.CandidateRow", null)
+                    .WithMany()
+                    .HasForeignKey("CandidateId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .HasConstraintName("fk_emails_candidates_candidate_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.EstimateRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.AssessmentRow", null)
+                    .WithMany()
+                    .HasForeignKey("AssessmentId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_estimates_assessments_assessment_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.EvidenceRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.CandidateRow", null)
+                    .WithMany()
+                    .HasForeignKey("CandidateId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_evidence_candidates_candidate_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.GroupCountRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.AssessmentRow", null)
+                    .WithMany()
+                    .HasForeignKey("AssessmentId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_group_counts_assessments_assessment_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.InterviewBoardRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.LiveInterviewRow", null)
+                    .WithMany()
+                    .HasForeignKey("InterviewId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_interview_boards_live_interviews_interview_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.InterviewDecisionRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.LiveInterviewRow", null)
+                    .WithMany()
+                    .HasForeignKey("InterviewId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_interview_decisions_live_interviews_interview_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.ItemEventRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                    .WithMany()
+                    .HasForeignKey("OrganizationId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_item_events_organizations_organization_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.JoinRuleRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                    .WithMany()
+                    .HasForeignKey("OrganizationId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_join_rules_organizations_organization_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.KeptItemRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.UserRow", null)
+                    .WithMany()
+                    .HasForeignKey("UserId")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .IsRequired()
+                    .HasConstraintName("fk_kept_items_users_user_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.LiveInterviewRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.CandidateRow", null)
+                    .WithMany()
+                    .HasForeignKey("CandidateId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_live_interviews_candidates_candidate_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.MarkerRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.AssessmentRow", null)
+                    .WithMany()
+                    .HasForeignKey("AssessmentId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_markers_assessments_assessment_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.MatchSeatRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.MatchRow", "Match")
+                    .WithMany("Seats")
+                    .HasForeignKey("MatchId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_match_seats_matches_match_id");
+
+                b.HasOne("Interview.Data.Model.UserRow", null)
+                    .WithMany()
+                    .HasForeignKey("UserId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_match_seats_users_user_id");
+
+                b.Navigation("Match");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.MemberInvitationRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                    .WithMany()
+                    .HasForeignKey("OrganizationId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_member_invitations_organizations_organization_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.MemberRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                    .WithMany()
+                    .HasForeignKey("OrganizationId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_members_organizations_organization_id");
+
+                b.HasOne("Interview.Data.Model.UserRow", null)
+                    .WithMany()
+                    .HasForeignKey("UserId")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .IsRequired()
+                    .HasConstraintName("fk_members_users_user_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.MockEventRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.MockSessionRow", null)
+                    .WithMany()
+                    .HasForeignKey("SessionId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_mock_events_mock_sessions_session_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.MockPaperRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.MockSessionRow", null)
+                    .WithMany()
+                    .HasForeignKey("SessionId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_mock_papers_mock_sessions_session_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.MockSessionRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.UserRow", null)
+                    .WithMany()
+                    .HasForeignKey("CandidateId")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .HasConstraintName("fk_mock_sessions_users_candidate_id");
+
+                b.HasOne("Interview.Data.Model.UserRow", null)
+                    .WithMany()
+                    .HasForeignKey("InterviewerId")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .HasConstraintName("fk_mock_sessions_users_interviewer_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.MockVersionRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.MockSessionRow", null)
+                    .WithMany()
+                    .HasForeignKey("SessionId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_mock_versions_mock_sessions_session_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.NoticeRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.MemberRow", null)
+                    .WithMany()
+                    .HasForeignKey("OrganizationId", "UserId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_notices_members_organization_id_user_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.PanelMemberRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.LiveInterviewRow", null)
+                    .WithMany()
+                    .HasForeignKey("InterviewId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_panel_members_live_interviews_interview_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.PartnerRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.UserRow", null)
+                    .WithOne()
+                    .HasForeignKey("Interview.Data.Model.PartnerRow", "UserId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_partners_users_user_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.QuestionSetRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                    .WithMany()
+                    .HasForeignKey("OrganizationId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_question_sets_organizations_organization_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.ReportLinkRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.AssessmentRow", null)
+                    .WithMany()
+                    .HasForeignKey("AssessmentId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_report_links_assessments_assessment_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.ReviewRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.CandidateRow", null)
+                    .WithMany()
+                    .HasForeignKey("CandidateId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_reviews_candidates_candidate_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.ScorecardRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.LiveInterviewRow", null)
+                    .WithMany()
+                    .HasForeignKey("InterviewId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_scorecards_live_interviews_interview_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.SessionItemRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.ContentRow", null)
+                    .WithMany()
+                    .HasForeignKey("ContentHash")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .IsRequired()
+                    .HasConstraintName("fk_session_items_contents_content_hash");
+
+                b.HasOne("Interview.Data.Model.SessionRow", null)
+                    .WithMany()
+                    .HasForeignKey("SessionId")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .IsRequired()
+                    .HasConstraintName("fk_session_items_sessions_session_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.SessionRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.UserRow", null)
+                    .WithMany()
+                    .HasForeignKey("UserId")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .IsRequired()
+                    .HasConstraintName("fk_sessions_users_user_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.SetVersionRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.QuestionSetRow", null)
+                    .WithMany()
+                    .HasForeignKey("SetId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_set_versions_question_sets_set_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.SettingsRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.UserRow", null)
+                    .WithOne()
+                    .HasForeignKey("Interview.Data.Model.SettingsRow", "UserId")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .IsRequired()
+                    .HasConstraintName("fk_settings_users_user_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.ShortInterviewRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.UserRow", null)
+                    .WithMany()
+                    .HasForeignKey("UserId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_short_interviews_users_user_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.SignInRow", b =>
+            {
+                b.HasOne("Interview.Data.Accounts.Account", null)
+                    .WithMany()
+                    .HasForeignKey("AccountId")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .IsRequired()
+                    .HasConstraintName("fk_sign_ins_accounts_account_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.StudyPlanRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.UserRow", null)
+                    .WithOne()
+                    .HasForeignKey("Interview.Data.Model.StudyPlanRow", "UserId")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .IsRequired()
+                    .HasConstraintName("fk_study_plans_users_user_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.TakeRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.UserRow", null)
+                    .WithMany()
+                    .HasForeignKey("UserId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_takes_users_user_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.WebhookRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                    .WithMany()
+                    .HasForeignKey("OrganizationId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_webhooks_organizations_organization_id");
+            });
+
+        modelBuilder.Entity("Microsoft.AspNetCore.Identity.IdentityUserLogin<System.Guid>", b =>
+            {
+                b.HasOne("Interview.Data.Accounts.Account", null)
+                    .WithMany()
+                    .HasForeignKey("UserId")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .IsRequired()
+                    .HasConstraintName("fk_account_logins_accounts_user_id");
+            });
+
+        modelBuilder.Entity("Microsoft.AspNetCore.Identity.IdentityUserPasskey<System.Guid>", b =>
+            {
+                b.HasOne("Interview.Data.Accounts.Account", null)
+                    .WithMany()
+                    .HasForeignKey("UserId")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .IsRequired()
+                    .HasConstraintName("fk_account_passkeys_accounts_user_id");
+
+                b.OwnsOne("Microsoft.AspNetCore.Identity.IdentityPasskeyData", "Data", b1 =>
+                    {
+                        b1.Property<byte[]>("IdentityUserPasskeyCredentialId");
+
+                        b1.Property<byte[]>("Aaguid");
+
+                        b1.Property<byte[]>("AttestationObject")
+                            .IsRequired();
+
+                        b1.Property<byte[]>("ClientDataJson")
+                            .IsRequired();
+
+                        b1.Property<long>("CreatedAt");
+
+                        b1.Property<bool>("IsBackedUp");
+
+                        b1.Property<bool>("IsBackupEligible");
+
+                        b1.Property<bool>("IsUserVerified");
+
+                        b1.Property<string>("Name");
+
+                        b1.Property<byte[]>("PublicKey")
+                            .IsRequired();
+
+                        b1.Property<uint>("SignCount");
+
+                        b1.PrimitiveCollection<string>("Transports");
+
+                        b1.HasKey("IdentityUserPasskeyCredentialId");
+
+                        b1.ToTable("account_passkeys");
+
+                        b1
+                            .ToJson("data")
+                            .HasColumnType("TEXT");
+
+                        b1.WithOwner()
+                            .HasForeignKey("IdentityUserPasskeyCredentialId");
+                    });
+
+                b.Navigation("Data")
+                    .IsRequired();
+            });
+
+        modelBuilder.Entity("Microsoft.AspNetCore.Identity.IdentityUserToken<System.Guid>", b =>
+            {
+                b.HasOne("Interview.Data.Accounts.Account", null)
+                    .WithMany()
+                    .HasForeignKey("UserId")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .IsRequired()
+                    .HasConstraintName("fk_account_tokens_accounts_user_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.MatchRow", b =>
+            {
+                b.Navigation("Seats");
+            });
 #pragma warning restore 612, 618
-        }
     }
 }

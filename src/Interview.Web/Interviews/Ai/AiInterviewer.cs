@@ -21,16 +21,15 @@ internal sealed partial class AiInterviewer(
     /// <summary>How the latest request on this node went.</summary>
     public (string Summary, string? Problem) Status { get; private set; } = ("not asked yet", null);
 
-    /// <summary>Returns null unless an answer with words is being checked, and the model's reply is usable.</summary>
-    public async Task<ModelReplied?> Reply(StepState state, HttpContext visitor)
+    /// <summary>Returns null unless a model is connected, and its reply is usable.</summary>
+    public async Task<ModelReplied?> Reply(FollowUpPrompt prompt, HttpContext visitor)
     {
-        if (settings is null || !new SpokenStep(state).AwaitsReply || !limits.Allow(visitor))
+        if (settings is null || !limits.Allow(visitor))
         {
             return null;
         }
 
         var start = time.GetTimestamp();
-        var prompt = new FollowUpPrompt(state);
         var result = await WaitForReply(prompt.Build());
         var reply = result.Text is null ? null : prompt.Parse(settings.Model, result.Text);
         if (reply is not null)

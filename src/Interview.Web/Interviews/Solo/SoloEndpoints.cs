@@ -1,5 +1,6 @@
 using Interview.Data.Mocks;
 using Interview.Mocks.Conversation;
+using Interview.Mocks.Prompts;
 using Interview.Mocks.Rounds;
 using Interview.Mocks.Solo;
 using Interview.Questions;
@@ -117,7 +118,7 @@ internal static class SoloEndpoints
         }
 
         var papers = await documents.Load(loaded);
-        if (FindStep(loaded) is { } state && await model.Reply(state, context) is { } reply)
+        if (AwaitsReply(loaded) && await model.Reply(FollowUpPrompt.ForStep(FindStep(loaded)!), context) is { } reply)
         {
             await sessions.Add(user, id, session => AwaitsReply(session) ? [SoloRound.ToMockEvent(reply)] : []);
         }

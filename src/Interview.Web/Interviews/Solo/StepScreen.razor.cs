@@ -1,7 +1,5 @@
 using Interview.Mocks.Solo;
-using Interview.Playback.Formatting;
 using Interview.Web.Interviews.Report;
-using Interview.Web.Shared;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Interviews.Solo;
@@ -33,14 +31,10 @@ public sealed partial class StepScreen
     /// <summary>The space-separated names of the fields that are saved as they change, if any.</summary>
     [Parameter] public string? DraftFields { get; set; }
 
-    [SupplyParameterFromQuery] private string? Refusal { get; set; }
-
     /// <summary>Set if the user stays in the partner queue, which each step has to pass on.</summary>
     [SupplyParameterFromQuery] private string? Line { get; set; }
 
     [CascadingParameter] private StepState State { get; set; } = null!;
-
-    private string RenderKey { get; } = Guid.NewGuid().ToString("n");
 
     private Guid SessionId => State.Round.Session.Id;
 
@@ -75,15 +69,4 @@ public sealed partial class StepScreen
 
     private string NextUrl =>
         OpensFix ? SoloEndpoints.GetStepUrl(SessionId, Fix) : MockReportEndpoints.GetUrl(SessionId);
-
-    private string? Notice => FormText.ParseEnum<StepRefusal>(Refusal) switch
-    {
-        StepRefusal.NoChoice => "Choose an answer first.",
-        StepRefusal.EmptyBoard => "The board is empty. Draw a few boxes, and connect them with arrows.",
-        StepRefusal.UnreadableEstimate =>
-            "We can't read what's marked, so nothing was checked. Type one number or formula, in its unit.",
-        StepRefusal.TooLong => $"Shorten it to {Numbers.FormatCount(StepHandler.MaxTextLength)} characters.",
-        StepRefusal.TooManyQuestions => $"You can ask up to {ClarifyStep.MaxQuestions} questions.",
-        _ => null,
-    };
 }

@@ -49,10 +49,6 @@ public sealed partial class PracticeCard(PracticeCards cards, VisitorAccounts vi
     [Parameter]
     public bool AsksConfidence { get; set; }
 
-    /// <summary>Lets an interview move on once the first try, or giving up, is saved.</summary>
-    [Parameter]
-    public Func<SessionItem, Task>? OnSaved { get; set; }
-
     [CascadingParameter]
     private HttpContext Context { get; set; } = null!;
 
@@ -83,8 +79,6 @@ public sealed partial class PracticeCard(PracticeCards cards, VisitorAccounts vi
     private Certainty? Confidence => FormText.ParseInt(ConfidenceText) is int level and >= 1 and <= 3
         ? (Certainty)level
         : null;
-
-    private bool IsInInterview => OnSaved is not null;
 
     private bool SavesDraft => !_item.IsSettled && TypedAnswers.IsTyped(Question);
 
@@ -184,9 +178,5 @@ public sealed partial class PracticeCard(PracticeCards cards, VisitorAccounts vi
     {
         var answer = new CardAnswer(submitted, _item.Hints, submitted is null ? null : Confidence);
         await cards.Answer(await Context.EnsureVisitor(visitors), Question, answer);
-        if (OnSaved is not null)
-        {
-            await OnSaved(_item);
-        }
     }
 }

@@ -30,8 +30,6 @@ internal sealed class SpokenQuestions(QuestionBank bank)
         return isShort ? $"{url}?clock=short" : url;
     }
 
-    public static string GetUrl(Topic topic) => $"/speak/guide/{topic.Slug}";
-
     /// <summary>The stage that a question's id names, or null.</summary>
     public (MockInterview Mock, MockStage Stage)? FindStage(string id) =>
         Stages.TryGetValue(id, out var stage) ? stage : null;

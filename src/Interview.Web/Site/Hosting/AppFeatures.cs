@@ -33,6 +33,7 @@ using Interview.Web.Site.Layout;
 using Interview.Web.Site.Operating;
 using Interview.Web.Site.Operating.Users;
 using Interview.Web.Site.PersonalData;
+using Interview.Web.Study.Explain;
 using Interview.Web.Study.Guides;
 using Interview.Web.Study.InterviewDay;
 using Interview.Web.Study.Offline;
@@ -40,7 +41,6 @@ using Interview.Web.Study.Plans;
 using Interview.Web.Study.Practice;
 using Interview.Web.Study.Quizzes;
 using Interview.Web.Study.Reminders;
-using Interview.Web.Study.Speaking;
 using Interview.Web.Study.Today;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -52,8 +52,8 @@ internal static class AppFeatures
     public static IServiceCollection AddFeatures(this IServiceCollection services, IConfiguration configuration) =>
         services
             .AddToday()
-            .AddPerBank<DrillPicker>()
-            .AddPerBank<ShortInterviewLoader>()
+            .AddPerBank<TakeLoader>()
+            .AddPerBank<ExplainEndpoints>()
             .AddScenarios()
             .AddPractice()
             .AddCode()
@@ -103,6 +103,7 @@ internal static class AppFeatures
         routes.MapInterviews();
         routes.MapHiring();
         routes.MapOwnImages();
+        ExplainEndpoints.MapExplain(routes);
         InterviewPlanEndpoints.MapInterviewPlan(routes);
         UnsubscribeEndpoints.Map(routes);
     }

@@ -13,18 +13,20 @@ internal sealed record ExportedScore(string Day, string Kind, string Title, int?
     public static ExportedScore Of(ScoreRow row, ScoreText text)
     {
         var day = PlanLog.FormatDate(row.Day);
-        if (row.Score.Total == 0)
-        {
-            return new(day, $"{row.Kind}", text.GetTitle(row), Correct: null, Total: null, ScoreText.FormatResult(row));
-        }
-
         var remarks = ScoreText.ListRemarks(row).ToList();
         if (row.OwnAccount.Total > 0)
         {
             remarks.Add($"Said {ScoreText.Format(row.OwnAccount)}, by your own account");
         }
 
-        var note = string.Join(", ", remarks);
-        return new(day, $"{row.Kind}", text.GetTitle(row), row.Score.Correct, row.Score.Total, note);
+        if (row.Score.Total > 0)
+        {
+            var note = string.Join(", ", remarks);
+            return new(day, $"{row.Kind}", text.GetTitle(row), row.Score.Correct, row.Score.Total, note);
+        }
+
+        // A take has two results, and its verdict alone wouldn't say whether it passed.
+        var result = string.Join(", ", [ScoreText.FormatResult(row), .. row.Kind == ScoreKind.Explain ? remarks : []]);
+        return new(day, $"{row.Kind}", text.GetTitle(row), Correct: null, Total: null, result);
     }
 }

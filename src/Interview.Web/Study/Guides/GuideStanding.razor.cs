@@ -30,6 +30,8 @@ public sealed partial class GuideStanding(QuestionBank bank)
         ? Numbers.Pluralize(Section.Questions.Length, "question")
         : $"{_answeredCount} of {Section.Questions.Length} answered";
 
+    private bool HasSituations => bank.FindSituations(Section.Topic.Slug) is not null;
+
     private string ScenarioState => _isScenarioDone ? "Done" : "Run it";
 
     /// <inheritdoc/>

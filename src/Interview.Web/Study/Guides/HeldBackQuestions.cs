@@ -14,9 +14,6 @@ internal sealed class HeldBackQuestions(QuestionBank bank)
     /// <summary>A topic with fewer questions needs them all in its guide.</summary>
     private const int MinQuestions = 10;
 
-    private readonly HashSet<string> _inInterviews =
-        bank.Guides.SelectMany(guide => guide.Interview?.Checks ?? []).ToHashSet(StringComparer.Ordinal);
-
     private readonly HashSet<string> _inQuizzes = bank.Quizzes.SelectMany(quiz => quiz.Questions)
         .Select(question => question.Id)
         .ToHashSet(StringComparer.Ordinal);
@@ -44,5 +41,5 @@ internal sealed class HeldBackQuestions(QuestionBank bank)
     private bool IsSuitable(Question question) =>
         question is ChoiceQuestion or NumericQuestion or TrueFalseQuestion
         && question is { Family: null, IsBackground: false }
-        && !_inInterviews.Contains(question.Id);
+        && bank.FindSituations(question.Topic)?.Scripts.Any(script => script.Id == question.Id) != true;
 }

@@ -11,6 +11,7 @@ internal sealed record ScoreGroup(string Slug, string Label, string? Verb, Immut
     public static ImmutableArray<ScoreGroup> All { get; } =
     [
         new("tests", "Quizzes, exams, mocks", "taken", [ScoreKind.Quiz, ScoreKind.Exam, ScoreKind.Mock]),
+        new("explain", "Explain", "taken", [ScoreKind.Explain]),
         new("questions", "Questions", Verb: null, [ScoreKind.Questions]),
         new("drills", "Drills", Verb: null, [ScoreKind.Drills]),
         new("challenges", "Scenarios", "solved", [ScoreKind.Challenge]),

@@ -16,7 +16,7 @@ internal static class ScoreListExtensions
             batch.Answers.Select(answer => LearnerAnswer.Of(answer, dayOf(answer.At))),
             [.. batch.Sittings.Select(sitting => ToSitting(sitting, bank))]);
 
-    /// <summary>Adds the drills of ten-minute interviews. Their short questions are in the answer log.</summary>
+    /// <summary>Adds the drills of short mocks. Their short questions are in the answer log.</summary>
     public static ScoreList Add(
         this ScoreList scores, IEnumerable<ShortInterview> interviews, Func<DateTimeOffset, DateOnly> dayOf) =>
         scores.Add(interviews.SelectMany(interview => ListDrillAnswers(interview, dayOf)), sittings: []);

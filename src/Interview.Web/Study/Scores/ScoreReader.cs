@@ -1,9 +1,11 @@
 using Interview.Data.Bookmarks;
 using Interview.Data.Learning;
 using Interview.Data.Mocks;
+using Interview.Practice.Explain;
 using Interview.Practice.Scoring;
 using Interview.Questions;
 using Interview.Web.Library.Scenarios;
+using Interview.Web.Study.Explain;
 using Interview.Web.Study.Today;
 
 namespace Interview.Web.Study.Scores;
@@ -31,9 +33,14 @@ internal sealed class ScoreReader(
             {
                 Title = $"{ScenarioTitle.Parse(story.Title).Name}: {challenge.Goal}",
             };
-        return day.AnswerScores
-            .Add(await interviews.ListForUser(day.User, cancel), dayOf)
-            .AddRows(challenges.Concat(await mocks.ListRows(day.User, dayOf, cancel)));
+        var shortMocks = await interviews.ListForUser(day.User, cancel);
+        return day.AnswerScores.Add(shortMocks, dayOf).AddRows(
+        [
+            .. challenges,
+            .. await mocks.ListRows(day.User, dayOf, cancel),
+            .. day.History.Takes.Select(CreateRow),
+            .. shortMocks.Where(mock => !mock.Answers.IsEmpty).Select(mock => CreateRow(mock, dayOf)),
+        ]);
     }
 
     /// <summary>Returns the same rows, with all first tries of those that are a day's questions or drills.</summary>
@@ -59,6 +66,28 @@ internal sealed class ScoreReader(
             .. rows.Select(row =>
                 LacksTries(row) ? row with { Tries = tries.GetValueOrDefault((row.Kind, row.Id), []) } : row),
         ];
+    }
+
+    private ScoreRow CreateRow(PastTake take) =>
+        new(ScoreKind.Explain, ExplainUrls.Get(take.Topic, take.Id), take.Day, take.At)
+        {
+            Title = bank.FindTopic(take.Topic)?.Title ?? take.Topic,
+            Note = TakeText.FormatVerdict(take),
+            OwnAccount = take.Said is { } said ? new Score(said, take.Points) : default,
+            IsRetake = !take.Counts,
+            IsUnfinished = !take.IsFinished,
+        };
+
+    /// <summary>A short mock's scores are in its day's questions and drills. This row only leads to its words.</summary>
+    private ScoreRow CreateRow(ShortInterview interview, Func<DateTimeOffset, DateOnly> dayOf)
+    {
+        var url = ExplainUrls.GetShortMockUrl(interview.Topic, interview.Number);
+        return new ScoreRow(ScoreKind.Explain, url, dayOf(interview.ChangedAt), interview.ChangedAt)
+        {
+            Title = bank.FindTopic(interview.Topic)?.Title ?? interview.Topic,
+            Note = "Short mock",
+            IsOnlyListed = true,
+        };
     }
 
     private static bool LacksTries(ScoreRow row) => row.IsPractice && row.Tries.Count < row.Answered.Total;

@@ -7,6 +7,7 @@ using Interview.Web.Interviews.Report;
 using Interview.Web.Interviews.Room;
 using Interview.Web.Library.Questions;
 using Interview.Web.Shared.Controls;
+using Interview.Web.Study.Explain;
 using Interview.Web.Study.Quizzes;
 using Interview.Web.Study.Today;
 
@@ -42,6 +43,7 @@ internal sealed class ScoreText(QuestionBank bank, DailyPlan day)
     {
         ScoreKind.Exam or ScoreKind.Quiz => "flag",
         ScoreKind.Mock => "clock",
+        ScoreKind.Explain => "talk",
         ScoreKind.Questions => "list",
         ScoreKind.Drills => "bolt",
         ScoreKind.Challenge => "play",
@@ -63,7 +65,7 @@ internal sealed class ScoreText(QuestionBank bank, DailyPlan day)
 
         if (row.IsRetake)
         {
-            yield return "Retake";
+            yield return row.Kind == ScoreKind.Explain ? "Practice" : "Retake";
         }
 
         if (row.IsUnfinished)
@@ -73,7 +75,7 @@ internal sealed class ScoreText(QuestionBank bank, DailyPlan day)
     }
 
     public static string GetInterviewUrl(InterviewDrill drill) =>
-        FormattableString.Invariant($"/speak/guide/{drill.Topic}?number={drill.Number}#curveball");
+        ExplainUrls.GetShortMockUrl(drill.Topic, drill.Number);
 
     /// <summary>Formats a study day as "Today", "Yesterday", or its date.</summary>
     public string FormatDay(DateOnly date)
@@ -119,6 +121,7 @@ internal sealed class ScoreText(QuestionBank bank, DailyPlan day)
         { Sitting: { } ended } => SessionLinks.GetResultUrl(ended.Quiz, ended.Id),
         { Kind: ScoreKind.Mock, IsUnfinished: true } => RoomEndpoints.GetUrl(Guid.Parse(row.Id)),
         { Kind: ScoreKind.Mock } => MockReportEndpoints.GetUrl(Guid.Parse(row.Id)),
+        { Kind: ScoreKind.Explain } => row.Id,
         { Kind: ScoreKind.Challenge } => $"/scenarios/{row.Id.Split('/')[1]}",
         { Kind: ScoreKind.Code } => FindQuestionUrl(row.Id),
         _ => null,

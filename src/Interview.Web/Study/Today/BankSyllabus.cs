@@ -125,7 +125,7 @@ internal sealed class BankSyllabus(QuestionBank bank)
                {
                    Prerequisites = rank?.Prerequisites ?? [],
                    GuideMinutes = ChapterSection.GetMinutes(guide),
-                   HasInterview = guide.IsLong || guide.Interview is not null,
+                   Situations = [.. (bank.FindSituations(slug)?.Scripts ?? []).Select(script => script.Id)],
                    Drills = [.. drills[slug].OrderBy(drill => drill.Level)],
                },
         ];

@@ -60,16 +60,17 @@ internal sealed class DayCache(
     {
         HasPlan = day.Plan is not null && !day.IsPaused,
         WeakTopics = [.. day.Coached.WeakTopics],
-        Topics = day.Coached.Progress.Answers.Keys.ToDictionary(
-            topic => topic, topic => TopicStatus.Of(day.Coached.Progress, topic), StringComparer.Ordinal),
+        Topics = day.Coached.Progress.Answers.Keys
+            .Union(day.Coached.Progress.Estimates.FailedTakes, StringComparer.Ordinal)
+            .ToDictionary(topic => topic, topic => TopicStatus.Of(day.Coached.Progress, topic), StringComparer.Ordinal),
         Round = day.Log.Round,
         SetAside = [.. day.SetAside],
     };
 
-    /// <summary>Returns null for a learner who has neither answers nor a plan.</summary>
+    /// <summary>Returns null for a learner who has no answer, take, or plan.</summary>
     private object? CreateKey(LearnerState state)
     {
-        if (!state.HasAnswers && state.Plan is null)
+        if (!state.HasAnswers && !state.HasTakes && state.Plan is null)
         {
             return null;
         }

@@ -6,6 +6,7 @@ using Interview.Web.Library.Designs;
 using Interview.Web.Library.Questions;
 using Interview.Web.Library.Speaking;
 using Interview.Web.Library.Topics;
+using Interview.Web.Study.Explain;
 using Interview.Web.Study.InterviewDay;
 using Interview.Web.Study.Quizzes;
 
@@ -28,7 +29,7 @@ internal sealed class DayItemUrls(QuestionBank bank, SpokenQuestions spoken, Day
         Activity.Drill => $"/questions/{item.Subjects[0]}",
         Activity.Run => $"/scenarios/{item.Subjects[0]}",
         Activity.Code => QuestionUrls.Get(bank.FindExercise(item.Subjects[0])!),
-        Activity.Interview => SpokenQuestions.GetUrl(bank.FindTopic(item.Subjects[0])!),
+        Activity.Explain => ExplainUrls.Get(FindNextToExplain(day, item)),
         Activity.ReadDesign => DesignUrls.GetPageUrl(words.GetDesign(item)),
         Activity.GuidedDesign => GetNextStageUrl(words.GetDesign(item), day, item.Minutes < FullDesignMinutes),
         Activity.Exam => $"/quiz/{ExamGenerator.Slug}",
@@ -94,6 +95,10 @@ internal sealed class DayItemUrls(QuestionBank bank, SpokenQuestions spoken, Day
     /// <summary>Gets the URL of a topic's guide, or null if it has none.</summary>
     public string? FindGuideUrl(string topic) =>
         bank.FindTopic(topic) is { } found ? ChapterSection.GetUrl(found) : null;
+
+    private static string FindNextToExplain(DailyPlan day, DayItem item) =>
+        new CompletionChecker(day.Date, day.Coached.Progress, answers: []).ListToExplain(item)
+            .FirstOrDefault(item.Subjects[0]);
 
     /// <summary>Returns the URL of a design's first stage that the learner hasn't answered aloud.</summary>
     private static string GetNextStageUrl(MockInterview mock, DailyPlan day, bool isShort)

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Data.Bookmarks;
+using Interview.Data.Explain;
 using Interview.Data.Learning;
 using Interview.Data.Mocks;
 using Interview.Data.Partners;
@@ -28,6 +29,7 @@ internal sealed class DayReader(
     SavedItemStore savedItems,
     OwnQuestions ownQuestions,
     MockSummaries mocks,
+    Takes takes,
     MatchFeedback feedback,
     TimeProvider time)
 {
@@ -71,6 +73,7 @@ internal sealed class DayReader(
         {
             Deeds = [.. history.Deeds, .. ListActivities(planLog, timed, rounds, emptySummary.GetDay), .. marks],
             Gaps = [.. ListGaps(planLog, timed, own), .. advice.Select(mockAdvice => mockAdvice.Gap)],
+            Takes = await takes.ListForUser(user, cancel),
             LessTime = planLog.FindReducedTime(today),
         };
         return new DailyPlan

@@ -24,7 +24,7 @@ internal sealed record DaySummary(ImmutableHashSet<string> DueQuestions, Immutab
     /// <summary>The slugs of the weak topics: the round's first, and in each group the weakest.</summary>
     public ImmutableArray<string> WeakTopics { get; init; } = [];
 
-    /// <summary>The status of each answered topic, by slug.</summary>
+    /// <summary>The status of each topic that has an answer or a failed take, by slug.</summary>
     public IReadOnlyDictionary<string, TopicStatus> Topics { get; init; } =
         ImmutableDictionary<string, TopicStatus>.Empty;
 

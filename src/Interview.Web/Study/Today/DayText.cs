@@ -61,7 +61,7 @@ internal sealed class DayText(QuestionBank bank, SpokenQuestions spoken)
         Activity.Drill => $"Drill: {bank.Find(item.Subjects[0])!.Title}",
         Activity.Run => bank.Scenarios.First(scenario => scenario.Slug == item.Subjects[0]).Title,
         Activity.Code => $"Write the code: {bank.FindExercise(item.Subjects[0])!.Title}",
-        Activity.Interview => $"Short mock: {Titles.ToMidSentence(GetTopicTitle(day, item.Subjects[0]))}",
+        Activity.Explain => $"Explain {Numbers.Pluralize(item.Subjects.Length, "topic")}",
         Activity.ReadDesign => $"Read a design: {GetDesignSubject(GetDesign(item))}",
         Activity.GuidedDesign => GetDesign(item).Title,
         Activity.TimedDesign => $"Mock interview: {GetDesignSubject(GetDesign(item))}",
@@ -111,7 +111,7 @@ internal sealed class DayText(QuestionBank bank, SpokenQuestions spoken)
             Activity.Exam => "an exam",
             Activity.TimedDesign => "a mock interview",
             Activity.GuidedDesign or Activity.ReadDesign => "a design",
-            Activity.Interview => "a short mock",
+            Activity.Explain => $"{Numbers.Pluralize(item.Subjects.Length, "topic")} to explain",
             Activity.Code => "a coding exercise",
             Activity.DayPage => "your page for the day",
             Activity.Lookup => "some reading",
@@ -122,13 +122,12 @@ internal sealed class DayText(QuestionBank bank, SpokenQuestions spoken)
 
     public string GetReason(DailyPlan day, DayItem item) => item.Activity switch
     {
-        Activity.Reviews or Activity.NewTopics => FormatTopics(day, item),
+        Activity.Reviews or Activity.NewTopics or Activity.Explain => FormatTopics(day, item),
         Activity.StillOpen => GetReason(day, item.Gap!),
         Activity.Lookup => "One page on what it's for, and what interviewers ask next.",
         Activity.Drill => GetTopicTitle(day, bank.Find(item.Subjects[0])!.Topic),
         Activity.Run => "Change the settings until you solve it.",
         Activity.Code => "Backend interviews ask you to write code.",
-        Activity.Interview => "Explain it out loud, and compare with a strong answer.",
         Activity.ReadDesign => "See one whole answer before you build your own.",
         Activity.GuidedDesign =>
             $"Step by step, with a strong answer after each. {DescribeFrequency(GetDesign(item))}",

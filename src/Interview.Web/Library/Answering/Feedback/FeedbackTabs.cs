@@ -42,13 +42,6 @@ internal sealed class FeedbackTabs(QuestionCardState card)
         return [.. runs.Where(run => card.IsRevealed || run.Try == card.OpenTry).Select(CreateForRun)];
     }
 
-    /// <summary>Creates the only tab of a page that shows no options.</summary>
-    public FeedbackTab CreateSummary()
-    {
-        var runs = ListRuns([.. card.Tries]);
-        return CreateForAnswer(runs.FirstOrDefault(run => run.Try >= 0) ?? runs.FirstOrDefault(run => run.IsCorrect));
-    }
-
     private IReadOnlyList<AnswerTab> ListRuns(List<string> responses) =>
         card.HasRuns && !responses.Exists(IsOutdated) ? AnswerTab.ListAll(Question, responses) : [];
 

@@ -1,0 +1,41 @@
+points:
+  - All nodes have to decide on the same value, and one of them must have proposed it.
+  - A decision is final, even if nodes crash and come back.
+  - Each decision needs a majority, so I use consensus only for facts that must be unique.
+say: Nodes must agree on one proposed value and never change their minds. Only progress may depend on timing.
+
+takes:
+  - id: what-needs-consensus
+    situation: >-
+      Five servers run a video site. They count views, which only have to add up eventually. They also decide which one
+      of them owns each month's billing run, and a run must never have two owners, even if servers crash and restart.
+    ask: Where do you use consensus, what must it guarantee, and why?
+    options:
+      - text: "For the owner only: all agree on one candidate, and that's final."
+      - text: "For the owner and the views: all agree on each value, and that's final."
+        reply: Each view would wait for a majority, and gain nothing. Counts add up in any order.
+      - text: "For the owner only: all agree on one candidate, until a server restarts."
+        reply: >-
+          If a restart can undo the decision, the old owner and a new one can both bill. A decision has to survive
+          crashes.
+      - text: "For neither: the lowest-numbered server that seems to be up is the owner."
+        reply: Servers can disagree about who's up. Then two of them each think that they own the run.
+    lesson: >-
+      Consensus picks one proposed value, and never changes it. Each decision needs a majority, so you save it for facts
+      that must be unique.
+  - id: a-second-proposal-for-a-name
+    situation: >-
+      Five nodes use consensus to decide who gets a username. Three of them accept Ana, so she's chosen, and she's told
+      so. Then those three restart with their disks intact, and one of the other two proposes Ben for the same decision.
+    ask: What may the nodes decide now, and why?
+    options:
+      - text: Only Ana, whichever majority takes part.
+      - text: Ben, if a majority takes part in his proposal.
+        reply: Any majority includes a node that accepted Ana. A later proposal can't replace a value that was chosen.
+      - text: Ana on three nodes, and Ben on the other two.
+        reply: That breaks agreement. No two nodes may decide differently, and two of five can't decide anything alone.
+      - text: Either one, since the restarts void the decision.
+        reply: A decision is final, even across crashes. That's why nodes store what they accept before they answer.
+    lesson: >-
+      All nodes have to decide on the same proposed value, for good. Each decision takes a majority, and any majority
+      includes a node that remembers Ana.

@@ -1,0 +1,131 @@
+points:
+  - After a timeout, the client can't know whether the request went through, so it retries.
+  - Every retry of one operation carries the same key, and a new operation gets a new one.
+  - The server claims the key atomically, so only one attempt takes effect.
+  - A later attempt gets the stored result, for as long as the server remembers the key.
+say: One key per intent, created and saved before the first attempt.
+
+takes:
+  - id: wallet-payment
+    scenario: duplicate-delivery
+    slots: { actor: server, message: request, done: charged, effect: charge, store: wallet }
+    situation: >-
+      Your app pays for coffee from a wallet, and retries after a timeout, even if the first attempt is still running. A
+      request's body has only the wallet, the shop, and the amount, and people often buy the same thing twice. The
+      server keeps unique keys and their results in the wallet's database.
+    ask: Where does the idempotency key come from, how does the server use it, and why?
+    controls:
+      The key is:
+        A new UUID for each attempt: id=delivery
+        A new UUID for each tap on Pay: id=message
+        A hash of the request's body: id=content
+      The server:
+        Looks it up, charges, then saves it: consumer=check-effect-mark
+        Inserts it and charges, in one transaction: consumer=insert-first
+    require:
+      - need: A retry never charges twice.
+        cases: [deliveries=in-sequence, deliveries=concurrent]
+        always: exactly_once
+        headline: One coffee is charged twice.
+        reply: >-
+          {if(id = 'delivery', 'The first attempt went through, but its reply was lost. The retry had a new key, so the
+          server took it for a new purchase.', '')}{if(id = 'delivery', '', 'The retry arrived while the first attempt
+          was still running. Both looked up the key before either had saved it, so both charged.')}
+      - need: Two separate purchases are both charged.
+        cases: [deliveries=two-messages]
+        always: exactly_once
+        headline: She buys two coffees, and pays for one.
+        reply: >-
+          Her second coffee had the same body, and so the same key. The server took it for a retry. Only the client
+          knows whether it means the same purchase or a new one.
+    lesson: >-
+      A key stands for one intent: every retry reuses it, and a new purchase gets a new one. The unique insert lets only
+      one attempt charge, and the others get its stored result.
+    harder:
+      scenario: duplicate-delivery?consumer=insert-first
+      situation: >-
+        A partner's card terminals can't send a key, so your server has to derive one. Each request has a terminal ID,
+        an amount, the time of this attempt, and a receipt number. Each terminal counts its own receipts from 1, never
+        resets, and keeps the number for a retry.
+      ask: What's the key?
+      controls:
+        The key is:
+          A hash of the whole request: id=delivery
+          The terminal ID and the receipt number: id=message
+          The receipt number: id=content
+      require:
+        - need: A retry never charges twice.
+          cases: [deliveries=in-sequence, deliveries=concurrent]
+          always: exactly_once
+          headline: One sale is charged twice.
+          reply: The retry was sent at a different time, so it had a different hash, and looked like a new sale.
+        - need: Two separate sales are both charged.
+          cases: [deliveries=two-messages]
+          always: exactly_once
+          headline: Two sales get the same key, and only one is charged.
+          reply: >-
+            Two terminals each sent their receipt number 1, so the second sale passed for a retry. Scope a key to
+            whoever issued it.
+      lesson: >-
+        A key doesn't have to be random. It has to be the same for every attempt at one operation, and different for any
+        other operation, from any client.
+
+  - id: ride-fares
+    scenario: duplicate-delivery?downstream-key=on
+    slots: { actor: job, message: ride, subject: rider, done: charged, effect: charge, store: provider }
+    situation: >-
+      After each ride, a job charges the rider through a payment provider, which remembers idempotency keys for 24
+      hours. The job also records each key in your database, and skips those that it finds there. If it crashes, it runs
+      again within a minute. Commuters often pay the same fare twice a day.
+    ask: What's the key, when do you record it as done, and why?
+    controls:
+      The key is:
+        The rider's ID and the fare: id=content
+        The ride's ID: id=message
+        A UUID that each run generates: id=delivery
+      It's recorded as done:
+        Before the call: consumer=claim-then-call
+        Once the provider confirms: consumer=external-effect
+    require:
+      - need: A crash at any step still ends in one charge.
+        cases: [crash=after-step-1, crash=after-step-2]
+        always: after_crash = 'once'
+        headline: After the crash, the ride is {if(after_crash = 'lost', 'never charged', 'charged twice')}.
+        reply: >-
+          {if(after_crash = 'lost', 'The job recorded the ride as done, and crashed before the call, so the next run
+          skipped it. With a key, it could have safely called again.', '')}{if(after_crash = 'lost', '', 'The job
+          crashed right after the charge. The next run generated a new key, so the provider took it for a new charge.')}
+      - need: Two rides with the same fare are both charged.
+        cases: [deliveries=two-messages]
+        always: exactly_once
+        headline: Two rides get the same key, and only one is charged.
+        reply: >-
+          Her ride home had the same fare, and so the same key, and it passed for a retry. A key has to identify the
+          operation, not describe it.
+    lesson: >-
+      The ride's ID exists before the first attempt, and survives a crash. So the job can call until it gets an answer,
+      and the provider returns the first result instead of charging again.
+    harder:
+      scenario: duplicate-delivery?downstream-key=off
+      situation: >-
+        Crashed jobs now wait for a weekly rerun, and the provider still keeps keys for only 24 hours. The job can't
+        look up earlier charges. Finance finds missed charges in the monthly statement, but a double charge is never
+        acceptable.
+      ask: What does the job do now?
+      controls:
+        The job:
+          Calls with the ride's ID, then records it: consumer=external-effect&id=message
+          Records the ride's ID, then calls: consumer=claim-then-call&id=message
+          Records a new UUID, then calls with it: consumer=claim-then-call&id=delivery
+      require:
+        - need: The rerun never charges a ride twice.
+          cases: [crash=after-step-1, crash=after-step-2, crash=after-step-3]
+          always: most_effects <= 1
+          headline: The rerun charges the ride again.
+          reply: >-
+            {if(id = 'delivery', 'The rerun made up a new key, so neither your table nor the provider recognized the
+            ride.', '')}{if(id = 'delivery', '', 'The job crashed between the charge and your record. Days later, the
+            provider had forgotten the key, so it was like sending none.')}
+      lesson: >-
+        A key only protects you for as long as the server remembers it. After that, your own record has to stop the
+        retry, and someone has to reconcile the attempts whose outcome you don't know.

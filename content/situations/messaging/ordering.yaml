@@ -1,0 +1,24 @@
+points:
+  - Messages that are delivered in order can still be processed out of order, by parallel workers or retries.
+  - I give related messages the same key, so that they land in one partition.
+  - Each key's messages are processed one at a time, and different keys run in parallel.
+say: In order per key, and in parallel across keys.
+
+takes:
+  - question: messaging/myth-a-queue-ends-races
+  - id: package-updates-in-order
+    situation: >-
+      One producer sends status updates for millions of packages through a partitioned log. Each package's updates have
+      to be applied in order, and none may be skipped. One worker can't keep up with all of them.
+    ask: How do you partition and process them, and why?
+    options:
+      - text: Key by package, and apply each package's updates one at a time.
+      - text: Key by package, and hand each update to any free thread in a pool.
+        reply: They arrive in order, but two threads can finish in either order.
+      - text: Key by package, and move a failed update to a retry queue while the rest go on.
+        reply: The package's later updates overtake the one that's waiting for its retry.
+      - text: Key by update, and apply each partition's updates one at a time.
+        reply: One package's updates land in different partitions, and nothing orders those.
+    lesson: >-
+      One key means one partition, which keeps a package's updates in order as long as you apply them one at a time.
+      Different packages still run in parallel.

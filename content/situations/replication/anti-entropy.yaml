@@ -1,0 +1,43 @@
+points:
+  - A replica that missed a write stays stale until something repairs it.
+  - "Hints and read repair are best effort: they miss long outages, and rows that no one reads."
+  - So replicas compare their data in the background, and copy what's missing.
+  - Repairing sooner or more often costs more traffic.
+say: Hints and read repair are best effort. Anti-entropy is what makes replicas converge.
+
+takes:
+  - id: back-after-two-days
+    situation: >-
+      A leaderless store keeps three replicas of each row, with hinted handoff and read repair. Hints are kept for three
+      hours. One replica is back after two days, and most rows that were written in that time are never read.
+    ask: How does that replica get all the rows that it missed, at what cost, and why?
+    options:
+      - text: From a background comparison with its peers, which costs disk reads and traffic.
+      - text: From the hints that its peers kept, which costs a short burst of writes.
+        reply: Hints cover three hours, and it was gone for two days. Most of those writes have no hint.
+      - text: From read repair, which costs a little extra latency on each read.
+        reply: Read repair only fixes rows that someone reads. Most of these never are.
+      - text: From replaying the leader's log, which costs some time to catch up.
+        reply: This store has no leader, and no shared log to replay. Nothing sends those rows unless you repair them.
+    lesson: >-
+      Hints and read repair are best effort. Only anti-entropy compares all the data, so it finds the rows that no one
+      reads.
+  - id: turning-off-the-weekly-repair
+    situation: >-
+      An archive runs on a leaderless store with three replicas, and writes wait for two. Most rows are never read, and
+      outages sometimes outlast the hints. To save traffic, a teammate wants to turn off the weekly repair that compares
+      the replicas.
+    ask: What would happen to the data, and why?
+    options:
+      - text: Some rows would stay on just two replicas indefinitely.
+      - text: "Nothing: read repair would bring every row up to date."
+        reply: Read repair only touches rows that are read. In an archive, that's very few of them.
+      - text: "Nothing: hinted handoff would deliver every missed write."
+        reply: Hints expire, and can get lost. After a long outage, some writes have no hint left.
+      - text: "Nothing: eventually consistent replicas converge by themselves."
+        reply: >-
+          They converge because something copies what's missing. You've just turned off the only thing that covers every
+          row.
+    lesson: >-
+      A replica that missed a write stays stale until something repairs it. The weekly traffic is the price of getting
+      unread rows back to three copies.

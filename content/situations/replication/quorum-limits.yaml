@@ -1,0 +1,120 @@
+points:
+  - W + R > N only covers acknowledged writes, with both quorums taken from the same N replicas.
+  - A write that's on too few of those replicas can be found by one read, and missed by the next.
+  - Closing that gap has a price, such as refusing some writes, or having readers write back.
+say: The overlap covers acknowledged writes, with strict quorums.
+
+takes:
+  - id: blocked-cards
+    scenario: quorum?n=5
+    situation: >-
+      Each card's status lives on five replicas in a large cluster, and every payment reads it. With a sloppy quorum,
+      other nodes stand in for replicas that are down, and hand their writes over later. Reads only ask the five
+      replicas. Any number of them can go down, and come back.
+    ask: How do you make sure that a blocked card stays blocked, and why?
+    controls:
+      Quorums: { "W = 2, R = 2": w=2&r=2, "W = 3, R = 3": w=3&r=3, "W = 4, R = 2": w=4&r=2, "W = 4, R = 4": w=4&r=4 }
+      Stand-ins: { Don't count (strict): sloppy=off, Count (sloppy): sloppy=on }
+    require:
+      - need: Once a block is saved, every read sees it.
+        cases: [down=0, down=1, down=2, down=3, down=4]
+        always: read_sees_write
+        headline: The block is saved, and a payment doesn't see it.
+        reply: >-
+          {if(down = 0, 'The block was on two replicas, and the payment asked two of the other three. These quorums
+          never had to overlap.', '')}{if(down = 0, '', 'W + R is more than N, but stand-ins helped confirm the block,
+          and the replicas came back without it. The overlap only counts the five real replicas.')}
+      - need: Reads and writes work with two replicas down.
+        cases: [down=2]
+        always: works = 'both'
+        headline: With two replicas down, no card can be blocked.
+        reply: No read is stale, but your write waits for four replicas, and only three are up.
+    lesson: >-
+      W + R > N guarantees an overlap only if both quorums come from the same N replicas. A strict quorum keeps that
+      guarantee by refusing a write when too few are up.
+    harder:
+      situation: >-
+        Three replicas were down last week, and a customer couldn't block a stolen card. In an outage that large, you'd
+        rather decline payments.
+      ask: What do you set now?
+      controls:
+        Quorums: { "W = 1, R = 5": w=1&r=5, "W = 2, R = 3": w=2&r=3, "W = 2, R = 4": w=2&r=4, "W = 3, R = 3": w=3&r=3 }
+        Stand-ins: { Don't count (strict): sloppy=off, Count (sloppy): sloppy=on }
+      require:
+        - need: Once a block is saved, every read sees it.
+          cases: [down=0, down=1, down=2, down=3, down=4, down=5]
+          always: read_sees_write
+          headline: The block is saved, and a payment doesn't see it.
+          reply: >-
+            {if(down = 0, 'The block was on two replicas, and the payment asked the other three. W + R has to be more
+            than N, not equal to it.', '')}{if(down = 0, '', 'Stand-ins let the block succeed, but the replicas came
+            back without it, and reads never ask stand-ins. You told the customer that the card was blocked.')}
+        - need: Blocking a card works with three replicas down.
+          cases: [down=3]
+          always: works = 'both' or works = 'writes only'
+          headline: With three replicas down, no card can be blocked.
+          reply: It's last week again. Your write waits for three replicas, and only two are up.
+        - need: Reads work with one replica down.
+          cases: [down=1]
+          always: works = 'both' or works = 'reads only'
+          headline: With one replica down, every payment is declined.
+          reply: Your read waits for all five replicas, so a single restart declines every payment.
+      lesson: >-
+        A smaller W and a larger R keep writes available, and keep the overlap. A sloppy quorum buys that availability
+        by giving up the guarantee.
+
+  - id: bid-that-timed-out
+    scenario: quorum-inversion?n=4&w=3
+    slots: { item: bid }
+    situation: >-
+      An auction's top bid lives on four replicas, and a write waits for three. A write can also stall or time out after
+      reaching fewer, and nothing rolls it back. Each viewer asks any R replicas, and shows the newest answer. With
+      write-back, it first stores that answer on the replicas that it asked.
+    ask: How do viewers read, and why?
+    controls:
+      Read quorum (R): { 1: r=1, 2: r=2, 3: r=3 }
+      Write-back: { "On": write-back=on, "Off": write-back=off }
+    require:
+      - need: Every viewer sees a bid that was confirmed.
+        cases: [progress=3]
+        always: first_new = 1
+        headline: The bid is confirmed, and a viewer can still miss it.
+        reply: The bid is on three replicas, and a viewer can ask the fourth. W + R has to be more than N.
+      - need: Once anyone has seen a bid, every later viewer does.
+        cases: [progress=1, progress=2]
+        always: no_new_then_old
+        headline: One viewer sees the new bid, and a later one sees the old.
+        reply: >-
+          The write stalled after one replica, so one viewer saw the bid, and the next one didn't. {if(write_back =
+          'on', 'Your write-back put it on two of the four, and the next viewer asked the other two.', 'W + R > N covers
+          confirmed writes, and says nothing about this one.')}
+    lesson: >-
+      The overlap only covers confirmed writes. For the others, a reader has to write back what it found, to enough
+      replicas that the next reader meets one of them.
+    harder:
+      situation: >-
+        The second round trip is too slow, so write-back has to go. It's now enough that each viewer, on their own,
+        never sees the bid go back. Assume that no replica fails.
+      ask: Which replicas does a viewer ask on each reload?
+      controls:
+        A viewer asks:
+          Always the same one: readers=same-set&r=1
+          Always the same two: readers=same-set&r=2
+          Any two: readers=random-sets&r=2
+          Any three: readers=random-sets&r=3
+      require:
+        - need: Every viewer sees a bid that was confirmed.
+          cases: [progress=3]
+          always: first_new = 1
+          headline: The bid is confirmed, and a viewer can still miss it.
+          reply: One replica never goes back, but it can be the one that a confirmed bid hasn't reached.
+        - need: A reload never shows an older bid.
+          cases: [progress=1, progress=2]
+          always: no_new_then_old
+          headline: One read returns the new bid, and the next one the old.
+          reply: >-
+            The bid was on just one replica. The first read included it, and the reload didn't, which can happen with
+            any quorum short of all four.
+      lesson: >-
+        The same two replicas meet every confirmed write, and never lose a version. That gives one viewer monotonic
+        reads, but two viewers can still disagree.

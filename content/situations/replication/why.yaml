@@ -1,0 +1,45 @@
+points:
+  - Replicas let the data and the service survive a dead machine.
+  - They scale reads, but not writes, because each replica applies every write.
+  - "Keeping them in sync has a price: writes wait, or some reads are stale."
+  - A replica repeats my mistakes, so I still need backups.
+say: A replica helps with a dead disk or too many reads, but it repeats every write, including the mistakes.
+
+takes:
+  - id: three-worries-two-replicas
+    situation: >-
+      Your store runs on one database server. The team has three worries: a dead disk, writes that are nearing the
+      server's limit, and a script that deletes the wrong rows. A teammate proposes two asynchronous replicas of the
+      same size, which apply each change within a second.
+    ask: Which of these worries do the replicas address, at what price, and why?
+    options:
+      - text: Only the dead disk, and they can lack the latest writes.
+      - text: The dead disk and the write limit, and reads can be stale.
+        reply: Each replica has to apply every write. Three servers don't take three times as many.
+      - text: The dead disk and the bad script, and reads can be stale.
+        reply: The delete is a write like any other. A second later, the rows are gone from the replicas, too.
+      - text: Only the dead disk, and they're always up to date.
+        reply: >-
+          The leader doesn't wait for asynchronous replicas. They can be behind when you read from one, or promote it.
+    lesson: >-
+      A replica is another copy of every write, including the mistakes. It helps with a dead machine and with reads, but
+      you still need backups, and shards for more writes.
+  - id: replicas-instead-of-backups
+    situation: >-
+      Your database has a leader and two asynchronous replicas, which apply each change within a second. Reads and
+      writes are both about to double. A proposal adds three more replicas to handle both, and drops the nightly
+      backups, since there will be six copies.
+    ask: What will the new replicas do for you, what won't they, and why?
+    options:
+      - text: They'll take more reads, but not more writes, and we still need backups.
+      - text: They'll take more reads and more writes, but we still need backups.
+        reply: >-
+          Every write still goes through the leader, and each replica applies all of them. More copies don't divide that
+          work.
+      - text: They'll take more reads, but not more writes, and they replace backups.
+        reply: Six copies survive a dead disk. A bad DELETE reaches all six within a second.
+      - text: They'll take more writes, but not more reads, and they replace backups.
+        reply: Reads are what replicas can share. Each one repeats every write, including a bad DELETE.
+    lesson: >-
+      Replicas survive dead machines and share the reads, which can be stale. Each applies every write, so they add no
+      write capacity and undo no mistakes.

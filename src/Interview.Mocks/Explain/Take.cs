@@ -1,0 +1,106 @@
+using System.Collections.Immutable;
+using Interview.Mocks.Prompts;
+using Interview.Mocks.Solo;
+using Interview.Questions.Situations;
+
+namespace Interview.Mocks.Explain;
+
+/// <summary>One go at explaining a topic. Like a solo mock, its state follows from its events alone.</summary>
+/// <param name="Topic">The topic's slug.</param>
+/// <param name="Counts">Whether it decides the topic's standing. Otherwise it's practice.</param>
+public sealed record Take(string Topic, TakeScript Script, bool Counts)
+{
+    internal const string AnswerStep = "answer";
+    internal const string FirstStep = "decide";
+    internal const string HarderStep = "harder";
+    internal const string CheckStep = "check";
+
+    /// <summary>Null until its first answer is stored.</summary>
+    public Guid? Id { get; init; }
+
+    /// <summary>How many takes of the topic came before it.</summary>
+    public int Number { get; init; }
+
+    public ImmutableArray<StepEvent> Events { get; init; } = [];
+
+    /// <summary>The first decision, and its one repair.</summary>
+    public DecisionStep First => new(FirstStep, Script.First, ListEvents(FirstStep), MaxTries: 2);
+
+    /// <summary>The harder decision, or null unless the first or its repair held.</summary>
+    public DecisionStep? Harder =>
+        Script.Harder is { } round && First.Holds ? new(HarderStep, round, ListEvents(HarderStep), MaxTries: 1) : null;
+
+    /// <summary>The decision that's being made, or null in any other phase.</summary>
+    public DecisionStep? Current => Phase switch
+    {
+        TakePhase.Decide => First,
+        TakePhase.Harder => Harder,
+        _ => null,
+    };
+
+    public TakePhase Phase
+    {
+        get
+        {
+            if (ListEvents(AnswerStep).IsEmpty)
+            {
+                return TakePhase.Answer;
+            }
+
+            if (!First.IsFinished)
+            {
+                return TakePhase.Decide;
+            }
+
+            if (Harder is { IsFinished: false })
+            {
+                return TakePhase.Harder;
+            }
+
+            return Said is null ? TakePhase.Check : TakePhase.Result;
+        }
+    }
+
+    /// <summary>What the learner typed or dictated, if anything.</summary>
+    public string Words => Events.OfType<TextAnswered>().FirstOrDefault()?.Text ?? "";
+
+    /// <summary>Whether they said "I don't know", so that they have no points to check.</summary>
+    public bool IsUnknown => ListEvents(AnswerStep).OfType<AnswerRevealed>().Any();
+
+    /// <summary>How long they answered aloud, by the browser's clock.</summary>
+    public int Seconds => ListEvents(AnswerStep).FirstOrDefault()?.Seconds ?? 0;
+
+    /// <summary>Whether the first decision held, or null before it's made.</summary>
+    public bool? Held => First.Tries.FirstOrDefault()?.Holds;
+
+    /// <summary>How many points the learner says that they made, or null before they've checked.</summary>
+    public int? Said => Events.OfType<AnswerChecked>().FirstOrDefault()?.Said.Length;
+
+    public ModelReplied? Reply => Events.OfType<ModelReplied>().FirstOrDefault();
+
+    /// <summary>Whether a model has words to respond to, and the learner could still see its reply.</summary>
+    public bool AwaitsReply => Phase == TakePhase.Check && Reply is null && Words.Length > 0;
+
+    /// <summary>Identifies a form's screen, so that a second tab or click can't answer the next.</summary>
+    public string Version => FormattableString.Invariant(
+        $"{Number}.{Script.Id}.{Events.Count(stepEvent => stepEvent is not ModelReplied)}");
+
+    public FollowUpPrompt CreatePrompt()
+    {
+        var round = Script.First;
+        var task = string.Join(' ', round.Requirements.Select(required => required.Need).Prepend(round.Situation.Plain));
+        return new FollowUpPrompt(CheckStep, task, new SpokenQuestion(Topic, round.Ask, Script.Points), new(Words));
+    }
+
+    private ImmutableArray<StepEvent> ListEvents(string step) => Events.RemoveAll(stepEvent => stepEvent.Step != step);
+}
+
+/// <summary>The parts of a take, in order.</summary>
+public enum TakePhase
+{
+    Answer,
+    Decide,
+    Harder,
+    Check,
+    Result,
+}

@@ -1,0 +1,74 @@
+using System.Collections.Immutable;
+using Interview.Playback.Drawing;
+using Interview.Playback.Narrators;
+using Interview.Playback.Races;
+using Interview.Playback.Stage;
+using Interview.Playback.Widgets;
+using Interview.Questions;
+using Interview.Questions.Checking;
+using Interview.Questions.Situations;
+using Interview.Questions.Stories;
+using Interview.Simulation.Scenarios;
+
+namespace Interview.Playback.Answers;
+
+/// <summary>Creates the pictures of a round of Explain, in its situation's words.</summary>
+/// <remarks>A take keeps its script, which may have settings that the scenario has since lost. That has no picture.</remarks>
+public sealed class DecisionWidgetFactory(QuestionBank bank, DecisionRound round)
+{
+    private NameReplacer Names => field ??= new(round.Names);
+
+    private RunWording Wording => new(round.Slots, HidesFix: true) { Rename = Names.Replace, HidesCharts = true };
+
+    /// <summary>Creates a decision's run, or returns null. The situation judges it, not the scenario.</summary>
+    public WidgetModel? Create(Decision decision)
+    {
+        if (decision.Run is not { } shown || ScenarioLink.RunOf(shown.Link) is not { } run)
+        {
+            return null;
+        }
+
+        var (scenario, settings) = ScenarioLink.Read(shown.Link);
+        var witness = RaceSelection.FindWitness(run, round.Requirements[shown.Requirement].Always);
+        var widget = new WidgetDefinition(scenario, FindStory(scenario));
+        var frame = WidgetFrame.CreateReadOnly(widget, settings, run, Wording, witness) with
+        {
+            Formula = [],
+            Outcome = decision.Holds ? DesignOutcome.Holds : DesignOutcome.Breaks,
+        };
+        return new WidgetModel(frame.WithHeadline(shown.Headline), pageUrl: "");
+    }
+
+    /// <summary>Creates the system before a decision, or returns null if it would show any control's value.</summary>
+    public WidgetModel? CreateOpening()
+    {
+        ImmutableArray<int> firsts = [.. round.Controls.Select(_ => 0)];
+        if (round.Scenario is null || DrawStart(firsts) is not { } opening)
+        {
+            return null;
+        }
+
+        var picture = opening.Picture.GetRawText();
+        var others = round.Controls.SelectMany(
+            (control, index) => Enumerable.Range(1, control.Options.Length - 1)
+                .Select(option => firsts.SetItem(index, option)));
+        var isNeutral = others.All(options => DrawStart(options)?.Picture.GetRawText() == picture);
+        return isNeutral ? new WidgetModel(opening, pageUrl: "") : null;
+    }
+
+    private WidgetFrame? DrawStart(ImmutableArray<int> options)
+    {
+        var link = round.GetLink(options);
+        if (ScenarioLink.RunOf(link) is not { } run)
+        {
+            return null;
+        }
+
+        var (scenario, settings) = ScenarioLink.Read(link);
+        var scene = Narrator.Create(FindStory(scenario), settings, run, wording: Wording).DrawStart();
+        return scene is null ? null : WidgetFrame.CreateStill(scene, "Before you decide", rename: Names.Replace);
+    }
+
+    private ScenarioStory? FindStory(IScenario scenario) =>
+        bank.Stories.FirstOrDefault(story => story.Slug == scenario.Id);
+}

@@ -1,0 +1,58 @@
+using System.Collections.Immutable;
+using System.Security.Cryptography;
+using System.Text;
+using Interview.Questions.Kinds.SingleChoice;
+using Interview.Questions.Reading;
+
+namespace Interview.Questions.Situations;
+
+/// <summary>Reads a take without a scenario, whose decision is one of a few options.</summary>
+internal static class ChoiceRoundReader
+{
+    public static readonly ImmutableArray<string> Keys = ["situation", "ask", "options", "lesson"];
+
+    private const int MinOptions = 3;
+    private const int MaxOptions = 6;
+
+    /// <summary>Returns null unless it's a single-choice question on the topic that's always the same.</summary>
+    public static DecisionRound? FromQuestion(Question? question, string topic)
+    {
+        if (question is not SingleChoiceQuestion { Family: null, IsRetired: false } choice || choice.Topic != topic)
+        {
+            return null;
+        }
+
+        var options = choice.Options.Select(option => new ControlOption(
+            option.Text with { Html = option.LabelHtml },
+            Reply: option.IsRight ? null : option.Feedback ?? RichText.Of("Not quite.")));
+        var control = new DecisionControl("Options", [.. choice.KeepsOrder ? options : Shuffle(options)]);
+        return new DecisionRound(choice.Prompt, "What's your answer, and why?", [control], choice.Explanation);
+    }
+
+    public static DecisionRound Read(Fields take, FaultList faults)
+    {
+        var options = take.Maps("options").Select(map => ReadOption(map, faults)).ToList();
+        if (options.Count is < MinOptions or > MaxOptions || options.Count(option => option.Reply is null) != 1)
+        {
+            faults.Add(
+                take.LineOf("options"),
+                $"A take needs {MinOptions} to {MaxOptions} options, of which one is correct.",
+                "Give every option a reply, except the correct one.");
+        }
+
+        var control = new DecisionControl("Options", [.. Shuffle(options)]);
+        return new DecisionRound(
+            RichText.Of(take.Text("situation")), take.Text("ask"), [control], RichText.Of(take.Text("lesson")));
+    }
+
+    private static ControlOption ReadOption(YamlMap map, FaultList faults)
+    {
+        var option = new Fields(map, faults, ["text", "reply"]);
+        var reply = option.OptionalText("reply");
+        return new ControlOption(RichText.Of(option.Text("text")), Reply: reply is null ? null : RichText.Of(reply));
+    }
+
+    /// <summary>Authors tend to write the correct option first, so the order comes from the texts alone.</summary>
+    private static IEnumerable<ControlOption> Shuffle(IEnumerable<ControlOption> options) =>
+        options.OrderBy(option => BitConverter.ToUInt64(SHA256.HashData(Encoding.UTF8.GetBytes(option.Label.Plain))));
+}

@@ -1,0 +1,84 @@
+using System.Collections.Immutable;
+using Interview.Questions.Reading;
+
+namespace Interview.Questions.Situations;
+
+/// <summary>Runs every combination of a topic's situations, and checks that guessing doesn't pay.</summary>
+internal sealed class SituationChecks(FaultList faults)
+{
+    /// <summary>A random guess may hold one time in this many.</summary>
+    private const int GuessOdds = 3;
+
+    public static ImmutableArray<Fault> Verify(ReadSituations read)
+    {
+        var faults = new FaultList(read.Path);
+        var checks = new SituationChecks(faults);
+        var earlier = new List<string>();
+        foreach (var (script, line) in (read.Situations?.Scripts ?? []).Zip(read.Lines))
+        {
+            if (script.Harder is null)
+            {
+                continue;
+            }
+
+            var answers = checks.ListAnswers(script.First, $"The take \"{script.Id}\"", line);
+            var harder = checks.ListAnswers(script.Harder, $"The harder round of \"{script.Id}\"", line);
+            if (answers.Intersect(harder.Concat(earlier), StringComparer.Ordinal).FirstOrDefault() is { } repeated)
+            {
+                faults.Add(
+                    line,
+                    $"\"{repeated}\" holds in \"{script.Id}\", and also in its harder round or the other take.",
+                    "Change a requirement, so that remembering an answer doesn't help.");
+            }
+
+            earlier.AddRange(answers);
+        }
+
+        return faults.ToImmutableArray();
+    }
+
+    private static IEnumerable<string> FindProblems(DecisionRound round, List<Decision> decisions)
+    {
+        var holding = decisions.Count(decision => decision.Holds);
+        if (holding == 0)
+        {
+            yield return "has no combination that holds";
+        }
+
+        if (GuessOdds * holding > decisions.Count)
+        {
+            yield return $"is too easy to guess: {holding} of {decisions.Count} combinations hold";
+        }
+
+        if (decisions[0].Holds || decisions[^1].Holds)
+        {
+            yield return "holds with every control at its first option, or at its last";
+        }
+
+        var failed = decisions.Where(decision => !decision.Holds).Select(decision => decision.Run!.Requirement);
+        foreach (var index in Enumerable.Range(0, round.Requirements.Length).Except(failed))
+        {
+            yield return $"has a requirement that's never the first to fail: \"{round.Requirements[index].Need}\"";
+        }
+    }
+
+    /// <summary>Checks one round, and describes the decisions that hold.</summary>
+    private List<string> ListAnswers(DecisionRound round, string name, int line)
+    {
+        try
+        {
+            var decisions = round.ListCombinations().Select(options => DecisionJudge.Judge(round, options)).ToList();
+            foreach (var problem in FindProblems(round, decisions))
+            {
+                faults.Add(line, $"{name} {problem}.", "Change its options or its requirements.");
+            }
+
+            return [.. decisions.Where(decision => decision.Holds).Select(held => round.Describe(held.Options))];
+        }
+        catch (FormatException error)
+        {
+            faults.Add(line, $"{name} can't be run. {error.Message}", "Correct the settings or the formula.");
+            return [];
+        }
+    }
+}

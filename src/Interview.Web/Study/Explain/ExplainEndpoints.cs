@@ -1,0 +1,109 @@
+using Interview.Data.Explain;
+using Interview.Data.Visitors;
+using Interview.Mocks.Explain;
+using Interview.Mocks.Solo;
+using Interview.Web.Interviews.Ai;
+using Interview.Web.Interviews.Solo;
+using Interview.Web.Shared;
+using Interview.Web.Shared.Drafts;
+using Interview.Web.Shared.Errors;
+using Interview.Web.Shared.Visitors;
+using Interview.Web.Study.Today;
+using Microsoft.AspNetCore.Mvc;
+using Microsoft.AspNetCore.WebUtilities;
+
+namespace Interview.Web.Study.Explain;
+
+/// <summary>Handles the buttons of a take. Each is stored before the next screen is shown.</summary>
+internal sealed class ExplainEndpoints(TakeLoader loader, Takes takes, DayReader days, VisitorAccounts visitors)
+{
+    public static void MapExplain(IEndpointRouteBuilder routes)
+    {
+        routes.MapPost(
+            "/explain/{module}/{name}/step",
+            (string module, string name, Guid? take, [AsParameters] StepForm form, ExplainEndpoints endpoints,
+                HttpContext context) => endpoints.Execute($"{module}/{name}", take, form, context));
+        routes.MapPost("/explain/{module}/{name}/reply", RequestReply);
+    }
+
+    /// <summary>The name of the field with a control's option.</summary>
+    public static string GetFieldName(int control) => FormattableString.Invariant($"control-{control}");
+
+    /// <summary>Returns a model's reaction as text. The page asks while the learner checks their answer.</summary>
+    private static async Task<IResult> RequestReply(
+        [FromQuery(Name = "take")] Guid id,
+        [FromForm] string? version,
+        Takes takes,
+        AiInterviewer model,
+        HttpContext context)
+    {
+        if (context.User.GetVisitorId() is not { } user || await takes.Find(user, id) is not { } take)
+        {
+            return TypedResults.NotFound();
+        }
+
+        if (take.Version == version && take.AwaitsReply && await model.Reply(take.CreatePrompt(), context) is { } reply)
+        {
+            // Only a first decision sets the day.
+            await takes.TrySave(user, take, take with { Events = take.Events.Add(reply) }, today: default);
+        }
+
+        // Another tab's request may have been first.
+        var stored = (await takes.Find(user, id))?.Reply;
+        return stored is null ? TypedResults.NoContent() : TypedResults.Text(stored.Text, "text/plain; charset=utf-8");
+    }
+
+    private static StepCommand ReadCommand(StepForm form, Take take)
+    {
+        var command = form.ToCommand();
+        if (take.Current is not { } step)
+        {
+            return command;
+        }
+
+        var options = step.Round.Controls.Select((_, index) => FormText.ParseInt(form.Form[GetFieldName(index)]));
+        return command with { Options = [.. options.OfType<int>()] };
+    }
+
+    private static IResult Refuse(StepRefusal refusal, Take take, StepCommand command, HttpContext context)
+    {
+        var url = take.Id is { } id ? ExplainUrls.Get(take.Topic, id) : ExplainUrls.Get(take.Topic);
+        if (refusal != StepRefusal.Stale)
+        {
+            DraftCleanupMiddleware.Keep(context);
+            return TypedResults.LocalRedirect(QueryHelpers.AddQueryString(url, "refusal", $"{refusal}"));
+        }
+
+        // A second click sends what's already stored. Another tab's text would be lost, so it's shown.
+        if (command.Text.Length > 0 && command.Text != take.Words)
+        {
+            return new RefusalResult("That wasn't saved, because this take has moved on in another tab.", command.Text);
+        }
+
+        return TypedResults.LocalRedirect(url);
+    }
+
+    private async Task<IResult> Execute(string topic, Guid? id, StepForm form, HttpContext context)
+    {
+        var user = await context.EnsureVisitor(visitors);
+
+        // If another request is stored first, such as a model's reply, the command is tried on the newer take.
+        while (await days.Load(user) is { } day && await loader.Load(topic, day, id) is { } take)
+        {
+            var command = ReadCommand(form, take);
+            var handler = new TakeHandler(take, command);
+            var after = handler.Handle();
+            if (handler.Refusal is { } refusal)
+            {
+                return Refuse(refusal, take, command, context);
+            }
+
+            if (await takes.TrySave(user, take, after, day.Date) is { } saved)
+            {
+                return TypedResults.LocalRedirect(ExplainUrls.Get(topic, saved));
+            }
+        }
+
+        return new RefusalResult("That take doesn't exist, or belongs to another browser.", form.ToCommand().Text);
+    }
+}

@@ -1,0 +1,22 @@
+using Interview.Mocks.Explain;
+
+namespace Interview.Web.Study.Explain;
+
+/// <summary>The URLs of Explain.</summary>
+internal static class ExplainUrls
+{
+    /// <summary>The page that continues a topic's unfinished take, or starts its next one.</summary>
+    public static string Get(string topic) => $"/explain/{topic}";
+
+    /// <summary>The page of one take.</summary>
+    public static string Get(string topic, Guid take) => $"{Get(topic)}?take={take}";
+
+    public static string GetActionUrl(Take take) =>
+        take.Id is { } id ? $"{Get(take.Topic)}/step?take={id}" : $"{Get(take.Topic)}/step";
+
+    public static string GetReplyUrl(Take take) => $"{Get(take.Topic)}/reply?take={take.Id}";
+
+    /// <summary>The page of a short mock that was taken before Explain.</summary>
+    public static string GetShortMockUrl(string topic, int number) =>
+        FormattableString.Invariant($"/speak/guide/{topic}?number={number}");
+}

@@ -1,0 +1,47 @@
+using Interview.Data.Explain;
+using Interview.Mocks.Explain;
+using Interview.Practice.Explain;
+using Interview.Questions;
+using Interview.Web.Study.Today;
+
+namespace Interview.Web.Study.Explain;
+
+/// <summary>Finds the take that a page of Explain is about.</summary>
+internal sealed class TakeLoader(QuestionBank bank, Takes takes)
+{
+    /// <summary>
+    /// Loads a given take, or else the topic's unfinished one, or else creates the next one without storing it. Returns
+    /// null if there's no such take, or if the topic has no situations.
+    /// </summary>
+    /// <param name="day">Null for a visitor who has saved nothing.</param>
+    public async Task<Take?> Load(string topic, DailyPlan? day, Guid? id)
+    {
+        var past = ListPast(topic, day);
+        if ((id ?? past.FindLast(take => !take.IsFinished)?.Id) is { } stored)
+        {
+            return past.Exists(take => take.Id == stored) ? await takes.Find(day!.User, stored) : null;
+        }
+
+        if (bank.FindSituations(topic) is not { Scripts: var scripts })
+        {
+            return null;
+        }
+
+        var (situation, counts) = FindSchedule(topic, day)!.Pick(day?.Date ?? DateOnly.MinValue);
+        return new Take(topic, scripts.First(script => script.Id == situation), counts) { Number = past.Count };
+    }
+
+    /// <summary>Returns null if the topic has no situations.</summary>
+    public TakeSchedule? FindSchedule(string topic, DailyPlan? day)
+    {
+        if (bank.FindSituations(topic) is not { Scripts: var scripts })
+        {
+            return null;
+        }
+
+        return new TakeSchedule([.. scripts.Select(script => script.Id)], ListPast(topic, day));
+    }
+
+    private static List<PastTake> ListPast(string topic, DailyPlan? day) =>
+        [.. (day?.History.Takes ?? []).Where(take => take.Topic == topic)];
+}
