@@ -19,7 +19,7 @@ public sealed partial class RetiredTermTests
         Rule(@"(is|are|reviews?) due|due (reviews?|for review|now)", "to review"),
         Rule("challenges?", "solving a scenario"),
         Rule("coding (mock|round|interview)s?", "timed exercise"),
-        Rule("(ten|10)-minute interviews?", "short mock"),
+        Rule("(ten|10)-minute interviews?", "Explain"),
         Rule("stages?|deep dives?|sizing|high-level design", "step: Clarify, Estimate, Design, Defend, or Drills"),
         Rule("rounds?(?! (trip|values|number))", "mock or interview"),
         Rule("(today's|daily|day's|tomorrow's) list|presets? plans?", "plan"),

@@ -158,46 +158,12 @@ public sealed class GuideTests : IDisposable
         Assert.Contains($"<a href=\"{address}\"", Html(Assert.Single(bank.Guides).Parts), StringComparison.Ordinal);
     }
 
-    [Theory]
-    [InlineData("{ opening: replication/gone }", "\"replication/gone\" isn't an open question on this topic.")]
-    [InlineData("{ opening: replication/open, checks: [replication/open] }", "\"replication/open\" isn't a choice")]
-    [InlineData("{ opening: replication/open, mock: chat }", "There is no mock interview \"chat\".")]
-    [InlineData("{ opening: replication/open, curveballs: [It fails.] }", "\"mock\" is missing")]
-    public void An_interview_part_that_cannot_be_asked_is_an_error(string interview, string problem)
+    [Fact]
+    public void A_guide_that_names_a_short_mock_stays_in_the_bank()
     {
-        _folder.Write("questions/replication/open.md", """
-            ---
-            id: replication/open
-            title: Explain quorums
-            kind: open
-            topic: replication/quorum
-            level: 2
-            sources: [gifford-1979]
-            ---
+        _folder.Write(Path, Good.Replace("sources:", "interview: { opening: a/b }\nsources:", StringComparison.Ordinal));
 
-            How many replicas do you wait for?
-
-            ## Model answer
-
-            Two of three.
-
-            ## Rubric
-
-            - Names N.
-            - Names W.
-            - Names R.
-
-            ## Why
-
-            Two sets of two overlap.
-
-            """);
-        _folder.Write(Path, Good.Replace("sources:", $"interview: {interview}\nsources:", StringComparison.Ordinal));
-
-        var fault = Assert.Single(_folder.Load().Faults).ToString();
-
-        Assert.StartsWith($"{Path}:3:", fault, StringComparison.Ordinal);
-        Assert.Contains(problem, fault, StringComparison.Ordinal);
+        Assert.Single(_folder.Load().Guides);
     }
 
     [Fact]

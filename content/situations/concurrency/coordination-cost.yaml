@@ -5,7 +5,27 @@ points:
 say: If changes that are valid on their own can merge into an invalid state, that rule needs coordination.
 
 takes:
-  - question: concurrency/wallet-in-a-disconnected-region
+  - id: wallet-in-two-regions
+    situation: >-
+      Two regions record a wallet's deposits and withdrawals as entries with unique IDs, and merge them later. The
+      balance is $80, and it must never go negative. The link can fail for hours, and both regions should still take
+      deposits and some withdrawals.
+    ask: What may each region accept on its own, and why?
+    options:
+      - text: Any deposit, and withdrawals from its own $40 share.
+      - text: Any deposit, and withdrawals that its copy of the balance covers.
+        reply: >-
+          Each region sees $80, and each can pay it out. Both are right on their own, and the merged balance is $80
+          below zero.
+      - text: Any deposit, and any single withdrawal of up to $40.
+        reply: Each region can accept two of those. The share has to limit the total, not each withdrawal.
+      - text: "Nothing: every change has to wait for the other region."
+        reply: >-
+          That's safe, but you turn away more than you have to. A deposit can't overdraw the wallet, and neither can a
+          share that was set aside.
+    lesson: >-
+      Withdrawals that are each valid can merge into an overdraft, so each region gets its share in advance, and has to
+      ask for more. Deposits can't break the rule.
   - id: likes-and-usernames
     situation: >-
       Your social app takes writes in two regions, and merges them later. Users like posts, and pick usernames. Each

@@ -17,8 +17,8 @@ takes:
     controls:
       The count is protected by:
         The lock alone: precaution=none
-        The database, which rejects an older holder: fencing=on&announce=on
         A second look at the lock before the write: precaution=recheck
+        The database, which rejects an older holder: fencing=on&announce=on
       Lock TTL: { 6 s: ttl=6, 15 s: ttl=15, 30 s: ttl=30 }
     require:
       - need: No saved count is overwritten by an outdated one.

@@ -101,8 +101,8 @@ takes:
     controls:
       Who checks the token:
         The controller, right before it writes: renewal=on&precaution=recheck
-        Storage, as part of the write: renewal=on&fencing=on
         The lock service, which revokes it: renewal=on&precaution=revoke
+        Storage, as part of the write: renewal=on&fencing=on
       Lock TTL: { 30 s: ttl=30, 6 s: ttl=6, 15 s: ttl=15 }
     require:
       - need: A's table never replaces one that B has published.

@@ -1,7 +1,7 @@
 points:
   - The TTL frees the lock after a crash, so it sets how long others wait.
   - I renew while I work, so the TTL doesn't have to cover the whole job.
-  - A stalled worker can't renew, and wakes up without knowing that its lease has ended.
+  - A stalled worker can outlive its lease, and wakes up without knowing that it has ended.
   - No TTL covers every pause. Only storage can reject a late write.
 say: A holder can pause past its TTL, even right after a check, so storage has to reject its late writes.
 
@@ -96,8 +96,8 @@ takes:
       Lock TTL: { 5 s: ttl=5, 10 s: ttl=10, 20 s: ttl=20, 30 s: ttl=30 }
       Against a late write:
         The TTL is enough: precaution=none
-        The database rejects an older holder: fencing=on&announce=on
         A checks its lock, then writes: precaution=recheck
+        The database rejects an older holder: fencing=on&announce=on
     require:
       - need: A paused worker never overwrites a saved payout.
         cases: [pause-start=4&pause=12, pause-start=4&pause=25, pause-start=4&pause=40, pause-start=4&pause=60]

@@ -75,8 +75,8 @@ takes:
         Reads, then writes: style=read-then-write
         Adds one in a single UPDATE: style=atomic-increment
         Locks the row, reads, and writes, in a transaction: style=row-lock
-      BEGIN and COMMIT:
-        Only if a lock needs them: isolation=default
+      You open a transaction:
+        Only to hold a row lock: isolation=default
         Always, at Read Committed: isolation=read-committed
         Always, at Repeatable Read: isolation=repeatable-read
     require:

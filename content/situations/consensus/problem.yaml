@@ -1,5 +1,5 @@
 points:
-  - All nodes have to decide on the same value, and one of them must have proposed it.
+  - All nodes have to decide on the same value, out of those that were proposed.
   - A decision is final, even if nodes crash and come back.
   - Each decision needs a majority, so I use consensus only for facts that must be unique.
 say: Nodes must agree on one proposed value and never change their minds. Only progress may depend on timing.

@@ -9,12 +9,13 @@ takes:
   - id: homegrown-election
     scenario: raft-election?view=voting
     situation: >-
-      You're reviewing a homegrown Raft with five servers. An entry is committed once three have it. Each server votes
-      once per term, and keeps its term and its log on disk. Servers crash and restart, and the network can split.
+      You're reviewing a homegrown Raft with five servers. A leader commits an entry of its own term once three have it.
+      Each server votes once per term, and keeps its term and its log on disk. Servers crash and restart, and the
+      network can split.
     ask: What are the rules for winning an election, and why?
     controls:
       A candidate needs:
-        Most of the servers that answer: win-with=reachable
+        A majority of the servers that answer: win-with=reachable
         Three votes: win-with=majority
       A server keeps its vote:
         On disk: vote-storage=disk
@@ -22,16 +23,16 @@ takes:
       It votes for a candidate whose log:
         Is at least as long as its own: log-check=length
         Ends in a later term, or the same one and is no shorter: log-check=up-to-date
-        Has anything in it, since the leader repairs logs: log-check=none
+        Is in any state, since a leader repairs logs: log-check=none
     require:
       - need: A term never has two leaders.
         cases: [election=split, election=restart]
         always: winners <= 1
         headline: S1 and S5 both lead term 2.
         reply: >-
-          {if(election = 'split', 'S5 could only reach S4, so two votes were most of those that answered, while S1 won
-          on the other side. Only majorities of all five have to overlap.', '')}{if(election != 'split', 'S3 voted for
-          S1, restarted, and voted for S5 in the same term. The two majorities did overlap, but in a server that had
+          {if(election = 'split', 'S5 could only reach S4, so two votes were a majority of those that answered, while S1
+          won on the other side. Only majorities of all five have to overlap.', '')}{if(election != 'split', 'S3 voted
+          for S1, restarted, and voted for S5 in the same term. The two majorities did overlap, but in a server that had
           forgotten its vote.', '')}
       - need: A new leader has every committed entry.
         cases: [election=longer-log, election=shorter-log]
@@ -62,7 +63,7 @@ takes:
           headline: S5 wins without a committed entry, and erases it.
           reply: >-
             {if(log_check = 'length', 'S5 had the longest log, but its extra entries were leftovers from an older
-            term.', 'S5 ended in the same term as the others, but one entry short.')} It won without the committed
+            term.', 'S5 ended in the same term as the others, but one entry short.')} So S5 won without the committed
             entry, and overwrote it.
         - need: When the leader crashes, another takes over.
           cases: [election=longer-log, election=shorter-log]
@@ -82,14 +83,14 @@ takes:
     ask: Who gets a server's vote, how many votes win, and why?
     controls:
       A voter refuses a candidate whose:
-        Current term is lower than its own, and no one else: log-check=none
+        Current term is lower, whatever its log: log-check=none
         Log is shorter: log-check=length
         Log ends in an older term, or the same one and is shorter: log-check=up-to-date
         Log ends in an older term: log-check=last-term
       A candidate needs:
         All five votes: win-with=all
+        A majority of the servers that answer: win-with=reachable
         Three votes: win-with=majority
-        Most of the servers that answer: win-with=reachable
     require:
       - need: A new leader has every committed entry.
         cases: [election=longer-log, election=shorter-log]
@@ -99,14 +100,14 @@ takes:
           {if(log_check = 'none', 'Any server gets a higher term just by timing out, so that says nothing about its
           log.', '')}{if(log_check = 'length', 'S5 had the longest log, but its extra entries were leftovers from an
           older term.', '')}{if(log_check != 'none' and log_check != 'length', 'S5 ended in the same term as the others,
-          but one entry short.', '')} It won without the committed entry, and overwrote it.
+          but one entry short.', '')} So S5 won without the committed entry, and overwrote it.
       - need: A term never has two leaders.
         cases: [election=split, election=restart]
         always: winners <= 1
         headline: S1 and S5 both lead term 2.
         reply: >-
-          S5 could only reach S4, so two votes were most of those that answered, while S1 won on the other side. No one
-          voted twice, but the two groups didn't overlap.
+          S5 could only reach S4, so two votes were a majority of those that answered, while S1 won on the other side.
+          No one voted twice, but the two groups didn't overlap.
       - need: When the leader crashes, another takes over.
         cases: [election=longer-log, election=shorter-log]
         always: winners = 1
@@ -127,16 +128,16 @@ takes:
         A candidate needs:
           All five votes: win-with=all
           Three votes: win-with=majority
-          Most of the servers that answer: win-with=reachable
+          A majority of the servers that answer: win-with=reachable
       require:
         - need: A term never has two leaders.
           cases: [election=split, election=restart]
           always: winners <= 1
           headline: S1 and S5 both lead term 2.
           reply: >-
-            {if(election = 'split', 'The network split, and each candidate won most of the servers that it could reach.
-            Only majorities of all five have to overlap.', '')}{if(election != 'split', 'S3 voted for S1, restarted, and
-            voted for S5 in the same term. A quick restart is exactly what lets it vote twice.', '')}
+            {if(election = 'split', 'The network split, and each candidate won a majority of the servers that it could
+            reach. Only majorities of all five have to overlap.', '')}{if(election != 'split', 'S3 voted for S1,
+            restarted, and voted for S5 in the same term. A quick restart is exactly what lets it vote twice.', '')}
         - need: When the leader crashes, another takes over.
           cases: [election=longer-log, election=shorter-log]
           always: winners = 1

@@ -9,7 +9,8 @@ takes:
   - id: credit-on-two-of-five
     situation: >-
       A client asks a five-node Raft cluster to add $10 to a balance. The leader stores the command, copies it to one
-      follower, and crashes before it responds. The other four elect a new leader, and the client times out.
+      follower, and crashes before it responds. The other four elect a new leader, and the client times out. Each
+      command has an ID, and the nodes remember which IDs they've applied.
     ask: What becomes of the command, what should the client do, and why?
     options:
       - text: It may survive or vanish, so retry with the same ID.
@@ -25,7 +26,8 @@ takes:
   - id: one-confirmed-one-not
     situation: >-
       A five-node Raft cluster confirms a payment once it's committed. The leader confirms payment A, receives payment
-      B, and crashes for good. B's client gets no response, and a new leader is elected.
+      B, and crashes for good. B's client gets no response, and a new leader is elected. Each payment has an ID, and the
+      nodes remember which IDs they've applied.
     ask: What can each client count on, what should B's client do, and why?
     options:
       - text: A is safe. B is unknown, so its client retries with the same ID.

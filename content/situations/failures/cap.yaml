@@ -1,8 +1,7 @@
 points:
-  - I can't rule out a partition. I can only choose what a cut-off node does.
-  - It can refuse and stay consistent, or answer and risk being wrong.
+  - During a partition, a cut-off node can refuse and stay consistent, or answer and risk being wrong.
   - To keep one consistent copy, at most one side can go on taking writes.
-  - I decide for each operation, by what a refusal costs and what a wrong answer costs.
+  - I choose by what a refusal costs, and what a wrong answer costs.
 say: I can't rule out partitions. I can only choose whether a cut-off node refuses, or risks a wrong answer.
 
 takes:
@@ -16,8 +15,8 @@ takes:
     controls:
       While the link is down:
         Both sides sell, and sync later: policy=accept
-        Only a majority answers at all: policy=majority
         A majority sells, and both sides show seats: policy=local-reads
+        Only a majority answers at all: policy=majority
       Nodes in East + West:
         2 + 2: n=4&a=2&b=2
         3 + 2: n=5&a=3&b=2
@@ -77,8 +76,8 @@ takes:
     ask: Who takes her writes, how do you store the cart, and why?
     controls:
       Writes are taken by:
-        Only the side with a majority: policy=majority
         Both sides: policy=accept
+        Only the side with a majority: policy=majority
         A majority, while both sides serve reads: policy=local-reads
       The cart is stored as:
         One value that each write replaces: keys=1

@@ -5,7 +5,23 @@ points:
 say: Instead of picking a label, I'd cut the link and say what each operation does on each side.
 
 takes:
-  - question: failures/myth-majority-reads-are-cp
+  - id: a-primary-that-is-cut-off
+    situation: >-
+      A game keeps each player's gold in a replicated store that's sold as CP. Writes need a majority, and your reads go
+      to the primary, which answers from its own copy of the committed data. The primary gets cut off, and the others
+      elect a new one, where a player spends 50 of her 200 gold. The old primary hasn't noticed yet.
+    ask: What does a read return there, what does that say about the label, and why?
+    options:
+      - text: 200 gold, so these reads aren't linearizable.
+      - text: 200 gold, which is consistent, since it was committed.
+        reply: It was committed once, but a later write has finished. The C in CP rules out that read.
+      - text: 150 gold, since a primary has every committed write.
+        reply: It only thinks that it's the primary. The new write never reached it.
+      - text: An error, since a CP store refuses without a majority.
+        reply: You're reasoning from the label. These writes ask a majority, but these reads don't ask anyone.
+    lesson: >-
+      A label doesn't cover every operation and setting. For a linearizable read, the primary has to make sure that it
+      still leads, for example by asking a majority.
   - id: a-cp-store-and-local-reads
     situation: >-
       A vendor calls its three-node store CP, because writes need a majority. Your service reads permissions with a

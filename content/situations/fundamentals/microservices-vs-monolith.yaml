@@ -5,7 +5,25 @@ points:
 say: I'd start with a modular monolith, and extract a service when a team is blocked on releases.
 
 takes:
-  - question: fundamentals/stock-moves-to-a-service
+  - id: stock-as-its-own-service
+    situation: >-
+      Your store is a monolith, run by one team of six, with no trouble releasing or scaling it. Checkout reduces the
+      stock and saves the order in one transaction. A teammate wants to move stock into a service with its own database,
+      and replace that function call with an HTTP call. Nothing else would change.
+    ask: What would happen when saving an order fails, would you split, and why?
+    options:
+      - text: The stock would stay reduced, with no order. I'd keep them together.
+      - text: Both changes would roll back, as they do today. I'd split them.
+        reply: The stock service has already committed, in its own database. Your rollback doesn't reach it.
+      - text: The stock would stay reduced, but I'd split them so that we can scale.
+        reply: >-
+          You have no scaling problem, and no second team. You'd need a saga to get back what one transaction gives you
+          today.
+      - text: The stock's row would stay locked for a while. I'd keep them together.
+        reply: Nothing stays locked. The stock service committed before it responded, and that change is final.
+    lesson: >-
+      A service owns its data, so no local transaction covers it and its caller. That price is worth paying for
+      independent releases or scaling, and this team needs neither.
   - id: which-part-becomes-a-service
     situation: >-
       Your store is a monolith that ships every two weeks. Orders and stock change in one transaction, and one team owns

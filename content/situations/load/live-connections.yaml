@@ -1,7 +1,7 @@
 points:
   - Each client keeps a connection to one gateway, and I track which gateway has which user.
   - Connections drop, so I store each message first, and a client asks for what it missed.
-  - Clients reconnect after a random delay, so that they don't all come back at once.
+  - I spread the reconnects over time, so that clients don't all come back at once.
 say: The connection is a shortcut. Messages are stored first, and a client asks for what it missed.
 
 takes:

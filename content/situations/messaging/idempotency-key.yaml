@@ -1,5 +1,5 @@
 points:
-  - After a timeout, the client can't know whether the request went through, so it retries.
+  - After a timeout or a crash, the caller can't know whether the request went through, so it retries.
   - Every retry of one operation carries the same key, and a new operation gets a new one.
   - The server claims the key atomically, so only one attempt takes effect.
   - A later attempt gets the stored result, for as long as the server remembers the key.

@@ -5,7 +5,23 @@ points:
 say: In order per key, and in parallel across keys.
 
 takes:
-  - question: messaging/myth-a-queue-ends-races
+  - id: one-queue-three-workers
+    situation: >-
+      Edits to thousands of documents go into one queue, which hands out the oldest one first. Three workers each take
+      an edit, save it, and take the next, and one worker alone couldn't keep up. No worker crashes or times out, but a
+      document's edits are sometimes saved in the wrong order.
+    ask: How does that happen, what do you change, and why?
+    options:
+      - text: Workers overtake each other. I'd send all of a document's edits to one worker.
+      - text: Workers overtake each other. I'd have them lock the document while they save.
+        reply: A lock makes them take turns, but doesn't say who goes first. The later edit can get the lock first.
+      - text: The queue reorders the edits. I'd switch to one with stricter delivery order.
+        reply: The queue already hands them out in order. Two workers can still finish in either order.
+      - text: The workers fall behind. I'd add more, so that no edit has to wait in the queue.
+        reply: More workers mean more edits in progress at once, and more chances to overtake.
+    lesson: >-
+      Delivery in order isn't processing in order. With the document as the key, its edits are saved one at a time, and
+      different documents still run in parallel.
   - id: package-updates-in-order
     situation: >-
       One producer sends status updates for millions of packages through a partitioned log. Each package's updates have

@@ -1,7 +1,7 @@
 points:
   - Timers are stored durably, and a poller claims the ones that are due or overdue.
   - A claim is a lease, so another poller takes over after a crash.
-  - A timer can fire twice, so the receiver deduplicates by its ID and due time.
+  - A timer can fire twice, so the receiver has to deduplicate.
 say: A run's identity is the job and its scheduled time, so a retry is recognized.
 
 takes:

@@ -58,30 +58,31 @@ takes:
         Last write wins is fine when only the latest value matters, as long as a write that follows another gets a
         larger stamp. A hybrid clock gives it one, if it has seen the first.
 
-  - id: two-agents
-    scenario: lww-skew?skew=5&delay=3
+  - id: ticket-status
+    scenario: lww-skew
     situation: >-
-      Two support agents set a ticket's status through different servers, a few seconds apart, and only the latest
-      status matters. The servers keep the write with the largest stamp, and may not have synced in between. A's clock
-      is 5 seconds fast, and a write can afford a round trip to another server.
+      Two bots set a ticket's status through different servers, sometimes only milliseconds apart, and only the latest
+      status matters. The servers keep the write with the largest stamp, and may not have heard from each other in
+      between. Server A's clock is 5 seconds fast. A write can afford a round trip to another server.
     ask: How do you make sure that the later status wins, and why?
     controls:
       Each write is stamped by:
         Its server's wall clock: stamp=wall-clock
         One server that owns the ticket: stamp=one-owner
         Its server's hybrid logical clock: stamp=hybrid
-      If two stamps are equal: { A's write wins: tie=lower-id, B's write wins: tie=higher-id }
+      The clocks: { Leave them: skew=5, Sync them to within 50 ms: skew=0.05 }
     require:
-      - need: The later write survives.
+      - need: The later write always survives.
+        cases: [delay=3, delay=0.02]
         always: later_survives
         headline: B's write comes later, and is silently dropped.
         reply: >-
-          B wrote 3 seconds after A, but A's fast clock gave it the larger stamp, so both servers dropped B's write.
-          {if(stamp = 'hybrid', 'A hybrid clock only helps once B has heard from A.', 'The stamps were not equal, so no
-          tiebreaker could help.')}
+          {if(skew > 1, 'B wrote 3 seconds after A, but A was 5 seconds fast', 'B wrote 20 ms after A, but A was still
+          50 ms fast')}, so the older write had the larger stamp. {if(stamp = 'hybrid', 'A hybrid clock only helps once
+          B has heard from A.', 'Better clocks shrink that window, but never close it.')}
     lesson: >-
-      The largest timestamp isn't the latest write unless the stamps come from one source. An owner that numbers the
-      writes gives you that, for a round trip. The earlier write is still dropped, which is fine for a status.
+      Clocks differ, so the largest timestamp isn't always the latest write. One owner that numbers the writes fixes the
+      order, for a round trip. The earlier write is still dropped, which is fine for a status.
     harder:
       scenario: multi-leader
       slots: { value-a: note A, value-b: note B }

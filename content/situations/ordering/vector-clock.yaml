@@ -20,7 +20,7 @@ takes:
         A counter for each device: stamp=vector
       The sync keeps:
         The cart with the higher stamp or total: replace=higher-total
-        The cart that's behind in no number, or else both: replace=none-lower
+        One that's at least as high in every number, or else both: replace=none-lower
         Both carts, whenever they differ: replace=never
     require:
       - need: No edit is silently lost.
@@ -85,8 +85,8 @@ takes:
         Is at least as high in every entry: replace=none-lower
         Is higher in every entry: replace=all-higher
       Otherwise, the app:
-        Keeps the copy that was edited last: merge=lww-phone
         Shows both, and the user merges them: merge=ask
+        Keeps the copy that was edited last: merge=lww-phone
         Keeps every item that's in either: merge=union
     require:
       - need: No added item is lost.
@@ -121,12 +121,12 @@ takes:
       ask: What do you choose now?
       controls:
         A copy replaces another if:
-          Its version number is higher: stamp=counter
           Its vector is at least as high in every entry: stamp=vector
+          Its version number is higher: stamp=counter
         Otherwise, the app:
           Keeps the copy that was edited last: merge=lww-phone
-          Applies each side's additions and removals: merge=or-set
           Keeps every item that's in either: merge=union
+          Applies each side's additions and removals: merge=or-set
       require:
         - need: No added item is lost.
           cases: [edits=uneven, edits=apart, edits=in-turn]

@@ -2,7 +2,7 @@ points:
   - A replica that missed a write stays stale until something repairs it.
   - "Hints and read repair are best effort: they miss long outages, and rows that no one reads."
   - So replicas compare their data in the background, and copy what's missing.
-  - Repairing sooner or more often costs more traffic.
+  - "That repair has a price: disk reads and traffic."
 say: Hints and read repair are best effort. Anti-entropy is what makes replicas converge.
 
 takes:

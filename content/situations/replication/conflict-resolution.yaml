@@ -1,8 +1,7 @@
 points:
   - Two changes conflict if neither knew about the other.
   - Picking one winner silently drops the other change.
-  - A merge has to fit the data, and know what each side changed, including what it removed.
-  - Every replica has to reach the same result, in whatever order the changes arrive.
+  - "So I keep both, and merge them: by a rule that knows what each side changed, or by asking the user."
 say: Version vectors only detect a conflict. To resolve it, I need a rule that gives the same result everywhere.
 
 takes:
@@ -16,8 +15,8 @@ takes:
     controls:
       First, it drops:
         The cart with the older timestamp: stamp=wall-clock
-        Neither cart: stamp=none
         The cart with the lower version number: stamp=counter
+        Neither cart: stamp=none
       If two carts are left, it:
         Keeps every item that's in either: merge=union
         Applies each side's additions and removals: merge=or-set

@@ -29,17 +29,17 @@ takes:
       Your database has a leader and two asynchronous replicas, which apply each change within a second. Reads and
       writes are both about to double. A proposal adds three more replicas to handle both, and drops the nightly
       backups, since there will be six copies.
-    ask: What will the new replicas do for you, what won't they, and why?
+    ask: What will the new replicas do for you, what won't they, what's the catch, and why?
     options:
-      - text: They'll take more reads, but not more writes, and we still need backups.
-      - text: They'll take more reads and more writes, but we still need backups.
+      - text: They'll take more reads, which can be stale, but not more writes. We still need backups.
+      - text: They'll take more writes, and more reads, which can be stale. We still need backups.
         reply: >-
           Every write still goes through the leader, and each replica applies all of them. More copies don't divide that
           work.
-      - text: They'll take more reads, but not more writes, and they replace backups.
+      - text: They'll take more reads, which can be stale, but not more writes. They replace backups.
         reply: Six copies survive a dead disk. A bad DELETE reaches all six within a second.
-      - text: They'll take more writes, but not more reads, and they replace backups.
-        reply: Reads are what replicas can share. Each one repeats every write, including a bad DELETE.
+      - text: They'll take more reads, which are always current, but not more writes. We still need backups.
+        reply: The leader doesn't wait for asynchronous replicas. A read from one can miss the last second of writes.
     lesson: >-
       Replicas survive dead machines and share the reads, which can be stale. Each applies every write, so they add no
       write capacity and undo no mistakes.

@@ -12,7 +12,7 @@ takes:
       have no event. You need an event for every committed order, and for no other.
     ask: What do you change, and why?
     options:
-      - text: Commit only to the database, and publish from its change log.
+      - text: Commit only to the database, and publish from an outbox or its log.
       - text: Publish first, and commit once the broker has acknowledged it.
         reply: That moves the gap. A crash in between now leaves an event for an order that doesn't exist.
       - text: Publish inside the transaction, and roll back if anything fails.

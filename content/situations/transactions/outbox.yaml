@@ -1,7 +1,7 @@
 points:
   - A commit and a publish are two steps, and a crash in between leaves one without the other.
-  - I store the event in the same transaction as the change, so both commit or neither does.
-  - The event stays there until the broker has confirmed it.
+  - One commit covers both the change and its event, which comes from an outbox or the database's log.
+  - An event counts as sent only once the broker has confirmed it.
   - It can be published twice, so consumers have to deduplicate.
 say: State and event in one commit, at-least-once delivery, and a consumer that remembers event IDs.
 

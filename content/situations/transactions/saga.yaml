@@ -7,7 +7,7 @@ say: "A compensation is a new transaction: a refund, not a rollback. It's idempo
 
 takes:
   - id: nonrefundable-flight
-    scenario: saga?n=3&q=0.5&reader=off
+    scenario: saga?n=3&q=0.5&reader=off&pivot=1
     slots: { pivot: Flight, step-1: Hotel, step-2: Car }
     situation: >-
       A trip needs a flight, a hotel, and a car, each from a different service, and any of them can be sold out. The
@@ -74,7 +74,7 @@ takes:
         commit with the refund.
 
   - id: gift-card-order
-    scenario: saga?n=3&q=0.5
+    scenario: saga?n=3&q=0.5&pivot=2
     slots:
       item: order
       done: done

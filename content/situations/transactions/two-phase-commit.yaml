@@ -1,7 +1,6 @@
 points:
-  - The transaction commits only if every participant votes yes.
   - After a yes vote, a participant can't decide alone, even after a timeout.
-  - The coordinator logs its decision before it announces it, and recovery follows that log.
+  - The decision is whatever the coordinator has logged, and every participant has to follow it.
   - Until they learn the decision, participants keep their locks, and others wait.
 say: After a yes vote, a participant is in doubt until it learns the decision.
 

@@ -13,7 +13,7 @@ using Interview.Simulation.Scenarios;
 namespace Interview.Playback.Answers;
 
 /// <summary>Creates the pictures of a round of Explain, in its situation's words.</summary>
-/// <remarks>A take keeps its script, which may have settings that the scenario has since lost. That has no picture.</remarks>
+/// <remarks>A take keeps its script, so a link with a setting that the scenario has lost gets no picture.</remarks>
 public sealed class DecisionWidgetFactory(QuestionBank bank, DecisionRound round)
 {
     private NameReplacer Names => field ??= new(round.Names);
@@ -43,7 +43,7 @@ public sealed class DecisionWidgetFactory(QuestionBank bank, DecisionRound round
     public WidgetModel? CreateOpening()
     {
         ImmutableArray<int> firsts = [.. round.Controls.Select(_ => 0)];
-        if (round.Scenario is null || DrawStart(firsts) is not { } opening)
+        if (round.Scenario is null || DrawSystem(firsts) is not { } opening)
         {
             return null;
         }
@@ -52,11 +52,11 @@ public sealed class DecisionWidgetFactory(QuestionBank bank, DecisionRound round
         var others = round.Controls.SelectMany(
             (control, index) => Enumerable.Range(1, control.Options.Length - 1)
                 .Select(option => firsts.SetItem(index, option)));
-        var isNeutral = others.All(options => DrawStart(options)?.Picture.GetRawText() == picture);
+        var isNeutral = others.All(options => DrawSystem(options)?.Picture.GetRawText() == picture);
         return isNeutral ? new WidgetModel(opening, pageUrl: "") : null;
     }
 
-    private WidgetFrame? DrawStart(ImmutableArray<int> options)
+    private WidgetFrame? DrawSystem(ImmutableArray<int> options)
     {
         var link = round.GetLink(options);
         if (ScenarioLink.RunOf(link) is not { } run)
@@ -65,7 +65,7 @@ public sealed class DecisionWidgetFactory(QuestionBank bank, DecisionRound round
         }
 
         var (scenario, settings) = ScenarioLink.Read(link);
-        var scene = Narrator.Create(FindStory(scenario), settings, run, wording: Wording).DrawStart();
+        var scene = Narrator.Create(FindStory(scenario), settings, run, wording: Wording).DrawSystem();
         return scene is null ? null : WidgetFrame.CreateStill(scene, "Before you decide", rename: Names.Replace);
     }
 

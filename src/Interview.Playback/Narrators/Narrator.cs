@@ -112,6 +112,9 @@ public abstract class Narrator
     /// <remarks>A question shows it before it's answered, so its data must not include what happens later.</remarks>
     public virtual StageScene? DrawStart() => null;
 
+    /// <summary>Draws the system with as little of its settings as possible, or returns null.</summary>
+    public virtual StageScene? DrawSystem() => DrawStart();
+
     /// <summary>The picture of a run that was steered or found. On its clock, step k ends at time k.</summary>
     /// <param name="run">That run. The narrator's own run is the scenario's example with the same settings.</param>
     /// <param name="steps">One moment for the start and one per step, with stage actions from the trace.</param>

@@ -38,17 +38,12 @@ public sealed record DecisionRound(
         options.Length == Controls.Length
         && Controls.Zip(options).All(pair => pair.Second >= 0 && pair.Second < pair.First.Options.Length);
 
-    /// <summary>Describes a decision by its controls, such as "W: 4 · R: 2".</summary>
-    public string Describe(ImmutableArray<int> options)
+    /// <summary>Describes each part of a decision, such as "W: 4".</summary>
+    public IEnumerable<string> Describe(ImmutableArray<int> options) => Controls.Zip(options, (control, index) =>
     {
-        if (Scenario is null)
-        {
-            return Controls[0].Options[options[0]].Label.Plain;
-        }
-
-        var parts = Controls.Zip(options, (control, index) => $"{control.Label}: {control.Options[index].Label.Plain}");
-        return string.Join(" · ", parts);
-    }
+        var chosen = control.Options[index].Label.Plain;
+        return Scenario is null ? chosen : $"{control.Label}: {chosen}";
+    });
 
     /// <summary>Builds the link of a decision's run. A later setting replaces an earlier one.</summary>
     /// <param name="testCase">The settings under which a requirement is tried.</param>

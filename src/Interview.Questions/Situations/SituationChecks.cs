@@ -73,7 +73,8 @@ internal sealed class SituationChecks(FaultList faults)
                 faults.Add(line, $"{name} {problem}.", "Change its options or its requirements.");
             }
 
-            return [.. decisions.Where(decision => decision.Holds).Select(held => round.Describe(held.Options))];
+            var holding = decisions.Where(decision => decision.Holds);
+            return [.. holding.Select(decision => string.Join(", ", round.Describe(decision.Options)))];
         }
         catch (FormatException error)
         {

@@ -9,6 +9,7 @@ using Interview.Data.Teams.Lines;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Explain;
 using Interview.Data.Tests.Mocks;
 using Interview.Data.Tests.Partners;
 using Interview.Data.Tests.Shortcuts;
@@ -138,7 +139,8 @@ public abstract class AccountMergeTests(Database database)
             user, "plan", new StudyDates(new DateOnly(2026, 3, 1), Weekdays.All), null, "UTC", Cancel);
         await database.Kept.Bookmark(user, "guide/lag", isBookmarked: true, Cancel);
         await database.Drafts.Write(user, "note", new("Ask", 0), Cancel);
-        await database.Services.GetRequiredService<ShortInterviews>().TrySave(user, new("a/b", Number: 0));
+        await database.AddShortMock(user, "Two");
+        await database.AddTake(user, "Two");
         await Acts.Perform(UserAct.Export, user, user, Cancel);
         await TestTeam.SignsIn(database, user, email: null);
         await TurnOnApp(user);

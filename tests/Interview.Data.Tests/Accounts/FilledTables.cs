@@ -5,6 +5,7 @@ using Interview.Data.Preferences;
 using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Explain;
 using Interview.Data.Tests.Mocks;
 using Interview.Data.Tests.Partners;
 using Interview.Data.Tests.Shortcuts;
@@ -28,11 +29,8 @@ internal sealed class FilledTables(Database database)
         await database.Settings.Save(owner.User, LearnerSettings.Default, Learner.Cancel);
         await database.Kept.SaveNote(owner.User, "question/a/b", text, Learner.Cancel);
         await database.Drafts.Write(owner.User, "note", new(text, 0), Learner.Cancel);
-        await database.Services.GetRequiredService<ShortInterviews>().TrySave(owner.User, new("a/b", Number: 0)
-        {
-            Answers = [new(ShortInterviewStep.Opening, "a/b", text, IsMissed: false)],
-            FinishedOn = new(2026, 3, 1),
-        });
+        await database.AddShortMock(owner.User, text);
+        await database.AddTake(owner.User, text);
         var own = database.Own.NewIds().First();
         await database.Own.Add(
             owner.User,

@@ -209,6 +209,9 @@ public abstract class DataFormatTests
             interviews.Select(item => (item.Topic, item.Answers.Length, item.FinishedOn is not null)));
         Assert.All(interviews, item => Assert.Equal("Write to two, and read from two.", item.Answers[0].Text));
         Assert.NotNull(interviews[1].Curveball);
+        Assert.Equal(
+            ["Opening question", "Short question", "Follow-up", "Drill"],
+            interviews[1].Report!.Sections.Select(section => section.Title));
         Assert.DoesNotContain(
             await db.Drafts.ToListAsync(Cancel), row => row.Name.StartsWith("interview:", StringComparison.Ordinal));
     }

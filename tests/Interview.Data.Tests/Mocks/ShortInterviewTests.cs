@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Interview.Data.Mocks;
 using Interview.Data.Tests.Accounts;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Explain;
 using Interview.Data.Tests.Teams;
 using Interview.Data.Upgrades;
 using Microsoft.Extensions.DependencyInjection;
@@ -10,32 +11,18 @@ namespace Interview.Data.Tests.Mocks;
 
 public abstract class ShortInterviewTests(Database database)
 {
-    private const string Topic = "replication/quorum";
+    private const string Topic = "a/b";
 
     private ShortInterviews Interviews => database.Services.GetRequiredService<ShortInterviews>();
-
-    [Fact]
-    public async Task A_tab_cannot_overwrite_what_another_tab_saved()
-    {
-        var user = await database.Visitors.Create(Learner.Cancel);
-        Assert.True(await Interviews.TrySave(user, Create("First tab")));
-        Assert.False(await Interviews.TrySave(user, Create("Second tab")));
-        var loaded = Assert.Single(await List(user));
-
-        Assert.True(await Interviews.TrySave(user, loaded with { FinishedOn = new(2026, 3, 1) }));
-        Assert.False(await Interviews.TrySave(user, loaded with { Answers = [] }));
-
-        Assert.Equal("First tab", Assert.Single(Assert.Single(await List(user)).Answers).Text);
-    }
 
     [Fact]
     public async Task After_signing_in_an_unfinished_interview_comes_last()
     {
         var account = await TestTeam.Account(database);
         var visitor = await database.Visitors.Create(Learner.Cancel);
-        await Interviews.TrySave(account, Create("Unfinished"));
+        await database.AddShortMock(account, "Unfinished", isFinished: false);
         database.Clock.Advance(TimeSpan.FromMinutes(1));
-        await Interviews.TrySave(visitor, Create("Finished") with { FinishedOn = new(2026, 3, 1) });
+        await database.AddShortMock(visitor, "Finished");
 
         await database.SignIn(account, visitor);
 
@@ -46,7 +33,7 @@ public abstract class ShortInterviewTests(Database database)
     public async Task An_upgrade_adds_an_interview_that_was_stored_as_a_draft_once()
     {
         var user = await database.Visitors.Create(Learner.Cancel);
-        await Interviews.TrySave(user, Create("In the table"));
+        await database.AddShortMock(user, "In the table");
         database.Clock.Advance(TimeSpan.FromMinutes(1));
         const string Json = $$"""{"Topic":"{{Topic}}","Number":0,"Answers":[{"Step":"Opening","Text":"A draft"}]}""";
         await database.Drafts.Write(user, $"interview:{Topic}:0", new(Json, 0), Learner.Cancel);
@@ -58,9 +45,6 @@ public abstract class ShortInterviewTests(Database database)
         Assert.Equal([(0, "In the table"), (1, "A draft")], await ListNumbered(user));
         Assert.NotEmpty((await database.Drafts.Find(user, "interview:form", Learner.Cancel)).Text);
     }
-
-    private static ShortInterview Create(string text) =>
-        new(Topic, Number: 0) { Answers = [new(ShortInterviewStep.Opening, Topic, text, IsMissed: false)] };
 
     private Task<ImmutableArray<ShortInterview>> List(Guid user) => Interviews.ListForUser(user, Learner.Cancel);
 

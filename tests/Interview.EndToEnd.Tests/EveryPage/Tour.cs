@@ -53,6 +53,7 @@ internal sealed partial class Tour(IServiceProvider services)
         ["/designs/{}/challenge"] = ["/designs/video-streaming/challenge"],
         ["/docs/{}"] = ["/docs/practice"],
         ["/emails/off/{}"] = [$"/emails/off/{Missing}"],
+        ["/explain/{}/{}"] = ["/explain/replication/quorum", "/explain/consensus/flp"],
         ["/guides/{}"] = ["/guides/replication"],
         ["/guides/{}/{}"] = ["/guides/replication/lag"],
         ["/lookup/{}"] = ["/lookup/redis"],
@@ -66,7 +67,7 @@ internal sealed partial class Tour(IServiceProvider services)
         ["/report/{}"] = ["/report/scenario/quorum"],
         ["/scenarios/{}"] = ["/scenarios/quorum", "/scenarios/quorum?n=3&w=2&r=2&said=both"],
         ["/speak/design/{}/{}"] = [$"/speak/design/{Mock}/sizing"],
-        ["/speak/guide/{}/{}"] = ["/speak/guide/replication/lag", "/speak/guide/replication/quorum-limits"],
+        ["/speak/guide/{}/{}"] = [$"/speak/guide/replication/{Missing}"],
     };
 
     private Guid _owner;

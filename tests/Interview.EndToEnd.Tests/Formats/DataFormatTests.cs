@@ -20,8 +20,7 @@ public sealed class DataFormatTests(Chromium chromium, ProviderTests.ConnectedAp
     [Fact]
     public async Task Using_every_feature_fills_every_table()
     {
-        await TakeShortInterview("replication/quorum", until: "Summary");
-        await TakeShortInterview("replication/lag", until: "Check");
+        await Explain();
         await ComeWithoutAccount();
         var ada = await CreateVisitor("localhost");
         var shown = await new Ada(ada, App).UseAll();
@@ -33,7 +32,8 @@ public sealed class DataFormatTests(Chromium chromium, ProviderTests.ConnectedAp
 
         // The app no longer writes to these tables.
         Assert.Equal(
-            ["candidate_interviews", "question_ratings"], App.Database.EmptyTables().Order(StringComparer.Ordinal));
+            ["candidate_interviews", "question_ratings", "short_interviews"],
+            App.Database.EmptyTables().Order(StringComparer.Ordinal));
         if (Environment.GetEnvironmentVariable("DATA_FORMAT") is { Length: > 0 } format)
         {
             var file = Path.Combine(Repository.Formats, format);
@@ -42,22 +42,21 @@ public sealed class DataFormatTests(Chromium chromium, ProviderTests.ConnectedAp
         }
     }
 
-    /// <summary>A visitor answers each step of a ten-minute interview before the given one.</summary>
-    private async Task TakeShortInterview(string topic, string until)
+    /// <summary>A visitor finishes a take whose first decision breaks.</summary>
+    private async Task Explain()
     {
-        await Page.GotoAsync($"/speak/guide/{topic}");
-        var interview = Page.Locator(".short-interview");
-        while (await interview.GetAttributeAsync("data-step") is { } step && step != until)
+        await Page.GotoAsync("/explain/replication/quorum");
+        await Page.GetByText("Type a note").ClickAsync();
+        await Page.GetByLabel("Your note").FillAsync("Write to two, and read from two.");
+        await Page.GetByText("I've answered").ClickAsync();
+        await Page.Locator("[name=control-0][value='1']").CheckAsync();
+        await Page.Locator("[name=control-1][value='1']").CheckAsync();
+        foreach (var button in new[] { "Commit", "Show me", "Continue", "I said none of these" })
         {
-            if (step is "Opening" or "FollowUp")
-            {
-                await Page.GetByLabel("Your answer").FillAsync("Write to two, and read from two.");
-            }
-
-            var button = step == "Check" ? "[name=help][value=reveal]" : "#reply :is([name=option], .primary)";
-            await Page.Locator(button).First.ClickAsync();
-            await Expect(interview).Not.ToHaveAttributeAsync("data-step", step);
+            await Page.Locator(".question-actions").GetByText(button).Filter(new() { Visible = true }).ClickAsync();
         }
+
+        await Expect(Page.Locator(".take-result")).ToBeVisibleAsync();
     }
 
     /// <summary>A visitor answers a question on its own page, and starts and stops a study plan.</summary>

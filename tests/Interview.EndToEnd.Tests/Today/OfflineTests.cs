@@ -148,9 +148,9 @@ public sealed class OfflineTests(Chromium chromium, AppProcess app)
     public async Task With_the_server_killed_todays_guides_and_questions_are_done_and_checked_off_later()
     {
         await MakePlan();
-        await Page.WaitUntilSaved("/practice/offline", "Short mock");
+        await Page.WaitUntilSaved("/practice/offline", "Explain 3 topics");
         await Page.ReloadAsync();
-        await Page.WaitUntilSaved("/", "Short mock");
+        await Page.WaitUntilSaved("/", "Explain 3 topics");
         var guides = await Page.Locator("offline-copy[href^='/guides/']").AllAsync();
         foreach (var guide in guides)
         {
@@ -161,7 +161,7 @@ public sealed class OfflineTests(Chromium chromium, AppProcess app)
         await App.Kill();
         try
         {
-            await Page.Locator("[name=item][value=Interview]").ClickAsync();
+            await Page.Locator("[name=item][value=Explain]").ClickAsync();
             await Expect(Page.Locator("main h2")).ToHaveTextAsync("This needs a connection");
             await Page.GetByText("Back to today's plan").ClickAsync();
             await Expect(Page.GetByText("this is a saved plan")).ToBeVisibleAsync();

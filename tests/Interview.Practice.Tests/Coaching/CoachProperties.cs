@@ -93,7 +93,7 @@ public sealed class CoachProperties
     });
 
     [Theory, InlineData(45), InlineData(90), InlineData(120)]
-    public void Every_design_plan_reads_on_day_one_rehearses_and_has_daily_interviews(int minutes) =>
+    public void Every_design_plan_reads_on_day_one_rehearses_and_explains_daily(int minutes) =>
         Assert.All(Enumerable.Range(1, 15), days =>
         {
             var learner = new Learner(Learner.For(days, minutes: minutes)) { Syllabus = SavedSyllabus.WithRound };

@@ -1,4 +1,5 @@
 using Interview.Practice.Coaching;
+using Interview.Practice.Estimates;
 
 namespace Interview.Practice.Tests.Coaching;
 
@@ -116,25 +117,53 @@ public sealed class CoachTests
     }
 
     [Fact]
-    public void The_interview_takes_a_weak_topic_and_another_one_each_day()
+    public void Explain_takes_a_weak_topic_and_other_ones_each_day()
     {
         var weak = SavedSyllabus.Syllabus.Topics[40].Slug;
         _learner.Answer(-5, $"{weak}#0", isRight: false);
-        var topics = new List<string>();
 
-        for (var day = 1; day <= 10; day++)
-        {
-            topics.Add(_learner.Study(day).List[Activity.Explain]!.Subjects[0]);
-            _learner.Did(day, StudyActionKind.MissedInterview, topics[^1]);
-        }
+        var topics = Enumerable.Range(1, 10).SelectMany(day => _learner.Study(day).List[Activity.Explain]!.Subjects)
+            .ToList();
 
         Assert.Equal(weak, topics[0]);
         Assert.Distinct(topics);
     }
 
+    [Fact]
+    public void Failed_takes_come_back_the_next_day_even_if_there_are_more_than_usual()
+    {
+        var failed = SavedSyllabus.Syllabus.Topics.Skip(40).Take(5).Select(topic => topic.Slug).ToList();
+        failed.ForEach(topic => _learner.Explain(1, topic, holds: false));
+
+        Assert.Equivalent(failed, _learner.On(2).List[Activity.Explain]!.Subjects, strict: true);
+    }
+
+    [Fact]
+    public void A_failed_take_makes_a_solid_topic_shaky_until_one_passes_and_never_moves_its_chance()
+    {
+        var topic = SavedSyllabus.Syllabus.Topics.First(topic => topic.Questions.Length >= 4).Slug;
+        Enumerable.Range(0, 4).ToList().ForEach(index => _learner.Answer(1, $"{topic}#{index}", isRight: true));
+        var before = Read(day: 1);
+
+        _learner.Explain(1, topic, holds: false);
+        _learner.Explain(1, topic, holds: true);
+        var afterPractice = Read(day: 1);
+        _learner.Explain(2, topic, holds: true);
+
+        Assert.Equal(TopicStanding.Solid, before.Standing);
+        Assert.Equal((TopicStanding.Shaky, before.Chance), afterPractice);
+        Assert.Equal(before, Read(day: 2));
+
+        (TopicStanding Standing, double Chance) Read(int day)
+        {
+            var estimates = _learner.On(day).Progress.Estimates;
+            return (estimates.GetStanding(topic), estimates.GetChance(topic));
+        }
+    }
+
     [Theory]
     [InlineData(20, "Reviews")]
-    [InlineData(45, "Reviews StillOpen StillOpen Interview")]
+    [InlineData(45, "Reviews StillOpen StillOpen Explain")]
     public void With_less_time_what_was_missed_stays_and_the_rest_moves(int minutes, string kept)
     {
         Enumerable.Range(1, 5).ToList().ForEach(day => _learner.Study(day));

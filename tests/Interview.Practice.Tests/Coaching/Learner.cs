@@ -1,4 +1,5 @@
 using Interview.Practice.Coaching;
+using Interview.Practice.Explain;
 
 namespace Interview.Practice.Tests.Coaching;
 
@@ -13,6 +14,7 @@ internal sealed class Learner(Goal goal)
     private readonly List<DayAnswer> _answers = [];
     private readonly List<StudyAction> _deeds = [];
     private readonly List<StudyGap> _gaps = [];
+    private readonly List<PastTake> _takes = [];
     private int _topics;
     private int _reviews;
 
@@ -34,7 +36,7 @@ internal sealed class Learner(Goal goal)
     public CoachedDay On(int day) => Coach.Plan(
         Syllabus,
         Goal,
-        new StudyHistory(_answers, _deeds, _gaps) { LessTime = LessTime },
+        new StudyHistory(_answers, _deeds, _gaps) { LessTime = LessTime, Takes = _takes },
         Monday.AddDays(day - 1));
 
     /// <summary>Completes a day's items and returns the day's final state.</summary>
@@ -60,6 +62,9 @@ internal sealed class Learner(Goal goal)
                 item.ToRead.ToList().ForEach(topic => Did(day, StudyActionKind.Read, topic));
                 item.ToAnswer.ToList().ForEach(question => Answer(day, question, ++_topics % 3 != 0));
                 break;
+            case Activity.Explain:
+                item.Subjects.ToList().ForEach(topic => Explain(day, topic, holds: true));
+                break;
             case Activity.Exam:
                 TakeExam(day);
                 break;
@@ -73,6 +78,14 @@ internal sealed class Learner(Goal goal)
 
     public void Did(int day, StudyActionKind kind, string subject = "") =>
         _deeds.Add(new StudyAction(Monday.AddDays(day - 1), kind, subject));
+
+    public void Explain(int day, string topic, bool holds)
+    {
+        var date = Monday.AddDays(day - 1);
+        var earlier = _takes.Where(take => take.Topic == topic);
+        var (situation, counts) = new TakeSchedule(Syllabus.FindTopic(topic)!.Situations, earlier).Pick(date);
+        _takes.Add(new PastTake(topic, situation, date, counts) { Held = holds, Said = 4, Points = 4 });
+    }
 
     public void Answer(int day, string question, bool isRight) =>
         Take(new DayAnswer(Monday.AddDays(day - 1), question, isRight));

@@ -42,7 +42,7 @@ internal static class SavedSyllabus
         ],
         words[5] == "-" ? null : words[5])
     {
-        HasInterview = true,
+        Situations = ["first", "second"],
         GuideMinutes = 3.5,
     };
 

@@ -75,6 +75,12 @@ internal sealed class QuorumNarrator : Narrator<QuorumResult>
         End = GetEvents(TraceEventKind.Send, QuorumLanes.Reader).FirstOrDefault()?.Number ?? Scene.End,
     };
 
+    public override StageScene DrawSystem() => new QuorumScene(
+        new(Scene.Writer.Name, Quorum: 0, Result: null),
+        new(Scene.Reader.Name, Quorum: 0, Result: null),
+        [.. Scene.Replicas.Select(replica => new QuorumScene.Replica(replica.Name, null, null, Outages: [], null))],
+        StandIns: []);
+
     public override StageScene DrawSteered(SteeredRun run, Situation steps)
     {
         var scene = new QuorumSceneBuilder(Placement.System, run.Raw, run.GetSceneTime).Build(taps: []);

@@ -49,9 +49,9 @@ public sealed class SpeechTests : IClassFixture<SpeechTests.SpeakingApp>
     }
 
     [Fact]
-    public async Task A_ten_minute_interview_uses_the_speech_service_of_the_operator()
+    public async Task Explain_uses_the_speech_service_of_the_operator()
     {
-        var speech = (await _browser.Page("/speak/guide/replication/lag")).QuerySelector("room-speech")!;
+        var speech = (await _browser.Page("/explain/replication/lag")).QuerySelector("room-speech")!;
 
         Assert.Equal(HttpStatusCode.OK, await Status(Say(speech.GetAttribute("hears")!, Wav(seconds: 1))));
     }

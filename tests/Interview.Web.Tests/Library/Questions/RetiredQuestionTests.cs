@@ -58,13 +58,11 @@ public sealed class RetiredQuestionTests(App app)
     }
 
     [Fact]
-    public void No_quiz_preset_lookup_or_interview_names_one()
+    public void No_quiz_preset_or_lookup_names_one()
     {
-        var interviews = Bank.Guides.Select(guide => guide.Interview).OfType<ShortInterviewScript>();
         var named = Bank.Quizzes.SelectMany(quiz => quiz.Questions, (_, question) => question.Id)
             .Concat(Bank.Plans.SelectMany(plan => plan.Days).SelectMany(day => day.Answer))
-            .Concat(Bank.Lookups.SelectMany(lookup => lookup.Questions))
-            .Concat(interviews.SelectMany(interview => interview.Checks.Add(interview.Opening)));
+            .Concat(Bank.Lookups.SelectMany(lookup => lookup.Questions));
 
         Assert.DoesNotContain(named, id => Bank.Find(id) is { IsRetired: true });
     }

@@ -56,20 +56,15 @@ public sealed class ProgressPageTests(AppWithClock app) : PlanTest(app)
     }
 
     [Fact]
-    public async Task An_old_days_row_opens_its_mistakes_and_its_interview()
+    public async Task An_old_days_row_opens_its_mistakes()
     {
-        const string Interview = "/speak/guide/replication/quorum";
-        await Start(10);
-        await Browser.CompleteInterview(Interview, Bank, isCorrect: false);
-        var transcript = Text((await Browser.Page(Interview)).QuerySelector(".short-interview"));
+        await Browser.Answer(RetriesQuestion, ("help", "reveal"));
         App.Pass(5);
 
-        var links = (await Browser.Page("/progress")).QuerySelectorAll(".tries a");
+        var link = (await Browser.Page("/progress")).QuerySelector(".tries a")!;
 
-        var mistake = await Browser.Page(links[0].GetAttribute("href")!);
+        var mistake = await Browser.Page(link.GetAttribute("href")!);
         Assert.Equal("5 days ago, you asked for the answer", Text(mistake.QuerySelector("#question-heading")));
-        var reread = await Browser.Page(links[1].GetAttribute("href")!.Split('#')[0]);
-        Assert.Equal(transcript, Text(reread.QuerySelector(".short-interview")));
     }
 
     [Fact]

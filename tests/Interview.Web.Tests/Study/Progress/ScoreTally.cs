@@ -15,6 +15,9 @@ internal sealed class ScoreTally
     /// <summary>The rows of mocks and code.</summary>
     private readonly List<(DateOnly Day, string Kind, int Correct, int Total)> _others = [];
 
+    /// <summary>The number of finished takes of Explain. They have no score.</summary>
+    public int Takes { get; set; }
+
     /// <summary>The number of quizzes that were left open.</summary>
     public int Unfinished { get; set; }
 
@@ -43,9 +46,6 @@ internal sealed class ScoreTally
         }
     }
 
-    public void AddInterviewDrill(bool isCorrect, DateTimeOffset at, DateOnly day) =>
-        _answers.Add(new Entry($"{Guid.NewGuid()}", "Drills", Sitting: null, at, day, isCorrect));
-
     public void AddRow(DateOnly day, string kind, int correct = 0, int total = 0) =>
         _others.Add((day, kind, correct, total));
 
@@ -56,8 +56,9 @@ internal sealed class ScoreTally
         var days = rows.GroupBy(row => row.Day).OrderByDescending(day => day.Key).ToList();
         Assert.Equal(
             days.Select(day => Join(day.Select(row => $"{row.Kind} {Format(row.Correct, row.Total)}"))),
-            progress.QuerySelectorAll(".score-days > li").Select(day => Join(day.QuerySelectorAll(".score-row")
-                .Select(row => $"{row.GetAttribute("data-kind")} {row.Read(".figure")}"))));
+            progress.QuerySelectorAll(".score-days > li").Select(day => Join(
+                day.QuerySelectorAll(".score-row:not([data-kind=Explain])")
+                    .Select(row => $"{row.GetAttribute("data-kind")} {row.Read(".figure")}"))));
         foreach (var opened in progress.QuerySelectorAll(".score-days details"))
         {
             var tries = opened.QuerySelectorAll(".tries a");
@@ -83,7 +84,8 @@ internal sealed class ScoreTally
         }
 
         var tests = Count("taken", Unfinished, "Quiz", "Exam", "Mock");
-        string[] expected = [tests, Sum("Questions"), Sum("Drills"), "None yet", Count("solved", 0, "Code")];
+        var takes = Takes == 0 ? "None yet" : $"{Takes} taken";
+        string[] expected = [tests, takes, Sum("Questions"), Sum("Drills"), "None yet", Count("solved", 0, "Code")];
         Assert.Equal(expected, progress.QuerySelectorAll(".totals > *").Select(total => total.Read("span")));
 
         string Count(string verb, int leftOut, params string[] kinds)

@@ -2,33 +2,28 @@ using AngleSharp.Html.Dom;
 using Interview.Questions;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Interviews.Solo;
+using Interview.Web.Tests.Study.Explain;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Study.Today;
 
 public sealed class DayEndTests(AppWithClock app) : PlanTest(app)
 {
-    private const string InterviewUrl = "/speak/guide/replication/quorum";
-
     private QuestionBank Bank => App.Services.GetRequiredService<QuestionBank>();
 
     [Fact]
-    public async Task The_score_counts_the_drill_and_no_self_rating()
+    public async Task A_failed_take_is_listed_but_is_neither_in_the_score_nor_a_mistake()
     {
         var student = await Start(10, ("minutes", "120"));
         student.Misses = _ => false;
-        await Learn(student);
-        await Browser.CompleteInterview(InterviewUrl, Bank, isCorrect: true, until: "OpeningRating");
-        await Browser.CompleteInterview(InterviewUrl, Bank, isCorrect: false);
+        var url = await Learn(student);
+        await Browser.CompleteTake(url, Bank.FindSituations(url["/explain/".Length..])!, holds: false);
 
         var evening = await EndDay();
 
-        Assert.Equal("13 of 15", Text(evening.QuerySelector(".score")));
-        Assert.Equal("Review my 2 mistakes", Text(evening.QuerySelector($".day-end a[href^='{InterviewUrl}']")));
-        var progress = await Browser.Page("/progress");
-        Assert.Equal(["13 of 13", "0 of 2"], progress.QuerySelectorAll(".score-row .figure").Select(Text));
-        Assert.Equal(2, progress.QuerySelectorAll($".tries a[href^='{InterviewUrl}'][data-missed]").Length);
-        Assert.Empty(progress.QuerySelectorAll("[data-standing=Shaky], [data-standing=Weak]"));
+        Assert.Equal("12 of 12", Text(evening.QuerySelector(".score")));
+        Assert.NotNull(evening.QuerySelector($".day-end a[href^='{url}?take=']"));
+        Assert.DoesNotContain("mistake", Text(evening.QuerySelector(".day-end")), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -79,22 +74,24 @@ public sealed class DayEndTests(AppWithClock app) : PlanTest(app)
     public async Task An_exam_leads_and_the_review_reaches_the_mistakes_of_every_row()
     {
         var student = await Start(10, ("level", "Mid"), ("minutes", "120"));
-        await Browser.CompleteInterview(InterviewUrl, Bank, isCorrect: false);
+        await Browser.Answer("replication/quorum-two-down", ("help", "reveal"));
         var mock = await Browser.StartSolo(mode: "drills");
         await Browser.Step(mock, "end");
+        var redo = await Browser.StartSolo(mode: "drills");
+        await Browser.Step(redo, "end");
         await student.TakeExam(await Send("/quiz/exam", "form.ways"), wrong: 1);
 
         var evening = await EndDay();
 
-        // The interview's question and its two drill answers, the exam's one, and all eight of the mock.
+        // The question, the exam's one, and all eight of each mock.
         Assert.Equal("29 of 30", Text(evening.QuerySelector(".score")));
         Assert.Matches(@"^You've reached the mid-level goal of \d+\.$", Text(evening.QuerySelector(".verdict-line")));
-        Assert.Equal("Review my 12 mistakes", Text(evening.QuerySelector(".day-end .primary")));
+        Assert.Equal("Review my 18 mistakes", Text(evening.QuerySelector(".day-end .primary")));
         var second = await Browser.Page("/today/mistakes/2");
-        Assert.Equal("Next: 10 more mistakes", Text(second.QuerySelector(".question-actions .primary")));
+        Assert.Equal("Next: 16 more mistakes", Text(second.QuerySelector(".question-actions .primary")));
         var links = (await Browser.Page("/today/mistakes/3")).QuerySelectorAll("main a.line");
-        Assert.Equal(
-            [$"{InterviewUrl}?number=0#curveball", $"{mock}/report"], links.Select(link => link.GetAttribute("href")));
+        Assert.Equivalent(
+            new[] { $"{mock}/report", $"{redo}/report" }, links.Select(link => link.GetAttribute("href")));
     }
 
     private async Task<IHtmlDocument> EndDay() => await Browser.Page(await Send("/", "[formaction='/today/end']"));

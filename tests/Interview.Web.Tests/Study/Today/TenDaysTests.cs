@@ -3,6 +3,7 @@ using AngleSharp.Dom;
 using Interview.Architecture.Tests;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Interviews.Solo;
+using Interview.Web.Tests.Study.Explain;
 using Interview.Web.Tests.Study.Progress;
 
 namespace Interview.Web.Tests.Study.Today;
@@ -21,7 +22,7 @@ public sealed class TenDaysTests(AppWithClock app) : PlanTest(app)
     private DateTimeOffset Now => App.Clock.GetUtcNow();
 
     [Theory, InlineData(true), InlineData(false)]
-    public async Task With_a_missed_day_every_day_has_an_interview_and_ends(bool isStrong)
+    public async Task With_a_missed_day_every_day_has_takes_and_ends(bool isStrong)
     {
         _student = await Start(10, ("round", "Design"));
         _student.RemembersAnswers = true;
@@ -38,7 +39,7 @@ public sealed class TenDaysTests(AppWithClock app) : PlanTest(app)
         var progress = await Browser.Page("/progress");
         var solid = progress.QuerySelectorAll(".subject .cells [data-standing=Solid]");
         Assert.Equal(isStrong, solid.Length > 20);
-        Assert.Equal(9, _items.Count(item => item == "Interview"));
+        Assert.Equal(9, _items.Count(item => item == "Explain"));
         Assert.Contains("Drill", _items, StringComparer.Ordinal);
         Assert.Contains("GuidedDesign", _items, StringComparer.Ordinal);
         Assert.Contains("Read a design", mornings[0], StringComparison.Ordinal);
@@ -124,9 +125,10 @@ public sealed class TenDaysTests(AppWithClock app) : PlanTest(app)
                 _tally.AddRow(App.Today, "Mock", correct: 0, int.Parse(total, CultureInfo.InvariantCulture));
                 Assert.Contains("In your mock, ", (await Home()).Read(".day"), StringComparison.Ordinal);
                 return await Next($"{path}/report");
-            case ["speak", "guide", ..]:
-                await TakeInterview(url);
-                return await Send(url, "[formaction='/today/open']");
+            case ["explain", var subject, var name]:
+                var situations = ShippedContent.Bank.FindSituations($"{subject}/{name}")!;
+                var result = await Browser.CompleteTake(url, situations, holds: ++_tally.Takes % 10 != 0);
+                return await Send(result, "[formaction='/today/open']", ("item", "Explain"));
             case ["speak", ..]:
                 return await Speak(url);
             case ["code", _]:
@@ -139,21 +141,6 @@ public sealed class TenDaysTests(AppWithClock app) : PlanTest(app)
         }
 
         return await Next(url);
-    }
-
-    private async Task TakeInterview(string url)
-    {
-        var isCorrect = false;
-        await Browser.CompleteInterview(url, ShippedContent.Bank, question =>
-        {
-            isCorrect = _student.Knows(question);
-            _student.OnAnswer(question, isCorrect, null);
-            return isCorrect;
-        });
-        foreach (var _ in (await Browser.Page(url)).QuerySelectorAll("dt:contains('Prediction'), dt:contains('Fix')"))
-        {
-            _tally.AddInterviewDrill(isCorrect, Now, App.Today);
-        }
     }
 
     private async Task<string> Speak(string url)

@@ -6,6 +6,7 @@ using Interview.Questions;
 using Interview.Web.Study.Today;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Interviews.Solo;
+using Interview.Web.Tests.Study.Explain;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Study.Today;
@@ -23,13 +24,16 @@ public sealed class TodayTests(AppWithClock app) : PlanTest(app)
         Assert.Null(second.QuerySelector("nav[aria-label=Main]"));
         await student.AnswerCard(await Open());
 
-        var interview = await Learn(student);
+        var page = await Learn(student);
+        for (var take = 0; take < 3; take++)
+        {
+            var situations = Bank.FindSituations(page["/explain/".Length..])!;
+            var result = await Browser.CompleteTake(page, situations, holds: true);
+            page = await Send(result, "[formaction='/today/open']", ("item", "Explain"));
+        }
 
-        Assert.Equal("/speak/guide/load/cache-aside", interview);
-        await Browser.CompleteInterview(interview, Bank, isCorrect: true);
-        var design = await Open();
         Assert.Equal(morning.Select(Title), (await List()).Select(Title));
-        Assert.Equal("/", await Next(design));
+        Assert.Equal("/", await Next(page));
         var evening = await Home();
         Assert.Equal("Day 1 is done", Text(evening.QuerySelector("h1")));
         Assert.Equal("Review my 4 mistakes", Text(evening.QuerySelector(".day-end .primary")));

@@ -4,7 +4,7 @@ using Microsoft.Playwright;
 
 namespace Interview.EndToEnd.Tests.Today;
 
-public sealed class ShortInterviewTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
+public sealed class DictationTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
 {
     /// <summary>A recognizer that delivers its <c>rest</c> only after it was asked to stop.</summary>
     private const string Recognizer = """
@@ -27,9 +27,7 @@ public sealed class ShortInterviewTests(Chromium chromium, AppProcess app) : Bro
     {
         await Dictate(heard, "it looks up the code in the cache");
 
-        await Press("Send");
-
-        await Expect(Page.Locator(".mine")).ToContainTextAsync("it looks up the code in the cache");
+        await Expect(await Send()).ToHaveTextAsync("it looks up the code in the cache");
     }
 
     [Fact]
@@ -59,7 +57,7 @@ public sealed class ShortInterviewTests(Chromium chromium, AppProcess app) : Bro
     {
         await Page.AddInitScriptAsync(Recognizer);
         await Page.Clock.InstallAsync();
-        await Page.GotoAsync("/speak/guide/replication/quorum");
+        await Page.GotoAsync("/explain/replication/quorum");
         await Press("Dictate");
         await Expect(Page.Locator("#voice-goes")).ToBeVisibleAsync();
         await Press("Turn on microphone");
@@ -67,10 +65,8 @@ public sealed class ShortInterviewTests(Chromium chromium, AppProcess app) : Bro
         await Page.EvaluateAsync("ear.onresult({ results: [[{ transcript: 'Write to two' }]] })");
         await Page.Clock.RunForAsync(3000);
         await Page.EvaluateAsync("ear.onresult({ results: [[{ transcript: 'and read from two' }]] })");
-        await Press("Send");
 
-        await Expect(Page.Locator(".mine")).ToContainTextAsync("Write to two and read from two");
-        await Expect(Page.Locator("form.question")).ToBeFocusedAsync();
+        await Expect(await Send()).ToHaveTextAsync("Write to two and read from two");
     }
 
     [Fact]
@@ -86,23 +82,22 @@ public sealed class ShortInterviewTests(Chromium chromium, AppProcess app) : Bro
         await Expect(Page.Locator(".verdict")).ToContainTextAsync("points");
     }
 
-    [Fact]
-    public async Task The_clock_counts_down_from_ten_minutes()
+    /// <summary>Sends the answer, and goes on to the screen that shows its words.</summary>
+    private async Task<ILocator> Send()
     {
-        await Page.Clock.InstallAsync();
-        await Page.GotoAsync("/speak/guide/replication/quorum");
-        var clock = Page.GetByRole(AriaRole.Timer);
-        await Expect(clock).ToContainTextAsync("left");
-
-        await Page.Clock.FastForwardAsync("11:00");
-
-        await Expect(clock).ToContainTextAsync("over");
+        await Press("I've answered");
+        await Page.Locator("[name=control-0][value='0']").CheckAsync();
+        await Page.Locator("[name=control-1][value='0']").CheckAsync();
+        await Press("Commit");
+        await Press("Show me");
+        await Press("Continue");
+        return Page.Locator(".own-words .typed");
     }
 
     private async Task Dictate(string heard, string said)
     {
         await Page.AddInitScriptAsync(Recognizer);
-        await Page.GotoAsync("/speak/guide/replication/quorum");
+        await Page.GotoAsync("/explain/replication/quorum");
         await Page.EvaluateAsync("customElements.whenDefined('room-speech').then(() => {})");
         await Press("Dictate");
         await Press("Turn on microphone");

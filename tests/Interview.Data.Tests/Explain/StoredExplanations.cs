@@ -1,0 +1,31 @@
+using Interview.Data.Explain;
+using Interview.Data.Model;
+using Interview.Data.Tests.Databases;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Data.Tests.Explain;
+
+/// <summary>Stores a learner's words in a take, or in a short mock as earlier releases did.</summary>
+internal static class StoredExplanations
+{
+    public static Task AddTake(this Database database, Guid user, string text) => database.Services
+        .GetRequiredService<Takes>().TrySave(user, SampleTake.New, SampleTake.New.Answer(text), SampleTake.Day);
+
+    public static async Task AddShortMock(this Database database, Guid user, string text, bool isFinished = true)
+    {
+        await using var db = database.Context();
+        db.ShortInterviews.Add(new ShortInterviewRow
+        {
+            Id = Guid.NewGuid(),
+            UserId = user,
+            Topic = "a/b",
+            Number = 0,
+            Answers = $$"""[{"Step":"Opening","Subject":"a/b","Text":"{{text}}"}]""",
+            Curveball = null,
+            FinishedOn = isFinished ? SampleTake.Day : null,
+            Version = 1,
+            ChangedAt = database.Clock.GetUtcNow(),
+        });
+        await db.SaveChangesAsync(Learner.Cancel);
+    }
+}

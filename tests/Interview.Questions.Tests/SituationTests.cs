@@ -1,0 +1,89 @@
+using Interview.Questions.Checking;
+using Interview.Questions.Situations;
+
+namespace Interview.Questions.Tests;
+
+public sealed class SituationTests : IDisposable
+{
+    private const string Path = "situations/replication/quorum.yaml";
+
+    /// <summary>With three replicas, only W = R = 2 overlaps and survives a failure. With four, W = 3 does.</summary>
+    private const string Good = """
+        points: [They overlap., The highest version wins., Each has a cost.]
+        say: With W + R > N, every read meets the write.
+        takes:
+          - id: three
+            scenario: quorum?n=3
+            situation: You have three replicas.
+            ask: What do you set, and why?
+            controls:
+              W: { 1: w=1, 2: w=2, 3: w=3 }
+              R: { 1: r=1, 2: r=2, 3: r=3 }
+            require:
+              - { need: Reads are fresh., always: read_sees_write, headline: It's stale., reply: "You read {r}." }
+              - { need: One can fail., cases: [down=1], always: works = 'both', headline: It stops., reply: It stops. }
+            lesson: Two and two overlap.
+            harder:
+              scenario: quorum?n=4&r=2
+              situation: You have four, and read two.
+              ask: And now?
+              controls:
+                W: { 2: w=2, 3: w=3, 4: w=4 }
+              require:
+                - { need: Reads are fresh., always: read_sees_write, headline: It's stale., reply: It's stale. }
+                - { need: One can fail., cases: [down=1], always: works = 'both', headline: No., reply: No. }
+              lesson: Three and two overlap.
+          - id: vote
+            situation: Two replicas disagree.
+            ask: Which wins, and why?
+            options:
+              - { text: The higher version }
+              - { text: The first reply, reply: It may be stale. }
+              - { text: Neither, reply: One has the write. }
+            lesson: It isn't a vote.
+        """;
+
+    private readonly ContentFolder _folder = new();
+
+    public void Dispose() => _folder.Dispose();
+
+    [Fact]
+    public void A_fair_file_has_no_errors() => Assert.Empty(Lint(Good));
+
+    [Fact]
+    public void A_decision_holds_exactly_when_the_quorums_overlap_and_each_can_spare_a_replica()
+    {
+        var round = _folder.Write(Path, Good).Load().FindSituations("replication/quorum")!.Scripts[0].First;
+
+        foreach (var options in round.ListCombinations())
+        {
+            var (w, r) = (options[0] + 1, options[1] + 1);
+            var decision = DecisionJudge.Judge(round, options);
+
+            Assert.Equal(w + r > 3 && w < 3 && r < 3, decision.Holds);
+            Assert.Equal(w + r <= 3, decision.Reply?.Plain == FormattableString.Invariant($"You read {r}."));
+        }
+    }
+
+    [Theory]
+    [InlineData("[down=1]", "[down=2]", "has no combination that holds")]
+    [InlineData("[down=1]", "[down=0]", "is too easy to guess: 6 of 9")]
+    [InlineData("[down=1]", "[down=0]", "never the first to fail")]
+    [InlineData("W: { 2: w=2, 3: w=3, 4: w=4 }", "W: { 3: w=3, 2: w=2, 4: w=4 }", "at its first option")]
+    [InlineData("3: w=3, 4: w=4 }", "4: w=4 }\n        R: { 1: r=1, 2: r=3 }", "also in its harder")]
+    [InlineData("R: { 1: r=1,", "R: { 1: reads=1,", "can't be run")]
+    [InlineData("read {r}", "read {readers}", "can't be run")]
+    [InlineData("always: works = 'both', headline: No", "always: w < 4, headline: No", "none of the run's results")]
+    [InlineData("The higher version }", "The higher version, reply: No. }", "of which one is correct")]
+    [InlineData("id: vote", "id: three", "two different takes")]
+    [InlineData(", Each has a cost.", "", "has 2 points")]
+    public void Lint_finds_what_cannot_run_or_could_be_guessed(string text, string replacement, string problem)
+    {
+        var faults = Lint(Good.Replace(text, replacement, StringComparison.Ordinal));
+
+        Assert.Contains(faults, fault => fault.Problem.Contains(problem, StringComparison.Ordinal));
+    }
+
+    private List<Fault> Lint(string text) =>
+        [.. AnswerProof.Lint(_folder.Write(Path, text).Load()).Where(fault => fault.File == Path)];
+}

@@ -1,0 +1,191 @@
+using System.Net;
+using Interview.Architecture.Tests;
+using Interview.Questions;
+using Interview.Web.Tests.Hosting;
+using Interview.Web.Tests.Study.Today;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Web.Tests.Study.Explain;
+
+/// <summary>The first situation needs W = 4 and R = 2 of five replicas, and the second 2 and 3 of four.</summary>
+public sealed class ExplainTests(AppWithClock app) : PlanTest(app)
+{
+    private const string Topic = "replication/quorum";
+    private const string Url = $"/explain/{Topic}";
+
+    private QuestionBank Bank => App.Services.GetRequiredService<QuestionBank>();
+
+    [Fact]
+    public async Task The_controls_appear_only_after_the_answer_and_have_no_default()
+    {
+        Assert.Empty((await Browser.Page(Url)).QuerySelectorAll("[name^=control]"));
+
+        var page = await Browser.Page(await Browser.Press(Url, "answer"));
+
+        Assert.Equal(10, page.QuerySelectorAll("[name^=control]").Length);
+        Assert.Empty(page.QuerySelectorAll("[name^=control][checked], [value=reveal], .requirements [data-state]"));
+    }
+
+    [Theory]
+    [InlineData(1, 1, "A read always sees the last saved change.")]
+    [InlineData(5, 1, "Writes work with any one replica down.")]
+    [InlineData(3, 3, "Reads work with any three replicas down.")]
+    public async Task The_first_requirement_that_fails_is_the_follow_up(int w, int r, string need)
+    {
+        var page = await Browser.Page(await Decide(w, r));
+
+        Assert.Equal($"Not met: {need}", page.Read(".requirements [data-state=failed]"));
+        Assert.Equal("What would you change?", page.Read("h1"));
+        Assert.Equal("breaks", page.QuerySelector("scenario-widget")!.GetAttribute("data-outcome"));
+    }
+
+    [Theory]
+    [InlineData(4, 2, 4, "You can explain this.", "It held")]
+    [InlineData(4, 2, 3, "You can explain this.", "It held")]
+    [InlineData(4, 2, 2, "Your decision held, but you left out too much.", "It held")]
+    [InlineData(1, 1, 4, "Your decision didn't hold.", "It broke")]
+    public async Task The_run_and_the_points_are_two_conditions(int w, int r, int points, string heading, string run)
+    {
+        var result = await Browser.Page(await Browser.Finish(await Decide(w, r), points));
+
+        Assert.Equal(heading, result.Read("h1"));
+        Assert.Equal([run, $"{points} of 4 points"], result.QuerySelectorAll(".take-result b").Select(Text));
+        Assert.Equal(heading != "You can explain this.", await IsShaky());
+    }
+
+    [Fact]
+    public async Task A_repair_that_holds_leads_to_the_harder_decision_but_does_not_pass()
+    {
+        var take = await Browser.Commit(await Decide(1, 1), 3, 1);
+        Assert.Equal("That holds.", (await Browser.Page(take)).Read("h1"));
+
+        await Browser.Press(take, "next");
+
+        Assert.EndsWith("Harder", (await Browser.Page(take)).Read(".step-kicker"), StringComparison.Ordinal);
+        Assert.Equal("Your decision didn't hold.", (await Browser.Page(await Browser.Finish(take, 4))).Read("h1"));
+    }
+
+    [Fact]
+    public async Task Committing_to_the_same_decision_again_does_not_use_up_the_repair()
+    {
+        var page = await Browser.Page(await Browser.Commit(await Decide(1, 1), 0, 0));
+
+        Assert.Equal("What would you change?", page.Read("h1"));
+        Assert.Contains("Change something", page.Read(".question-notice"), StringComparison.Ordinal);
+    }
+
+    [Theory, InlineData("reveal"), InlineData("next"), InlineData("answer")]
+    public async Task Nothing_gets_past_the_first_decision_without_making_it(string act)
+    {
+        var take = await Browser.Press(Url, "answer");
+
+        await Browser.Press(take, act, ("control-0", "3"), ("control-1", "5"));
+
+        Assert.Equal("So what do you decide?", (await Browser.Page(take)).Read("h1"));
+    }
+
+    [Fact]
+    public async Task Leaving_after_a_decision_that_broke_resumes_it_and_the_topic_is_already_shaky()
+    {
+        await Decide(1, 1);
+
+        Assert.Equal("What would you change?", (await Browser.Page(Url)).Read("h1"));
+        Assert.True(await IsShaky());
+        Assert.Contains("Unfinished", (await Browser.Page("/progress")).Read(".score-row"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_stale_tab_cannot_replace_the_first_decision()
+    {
+        var take = await Browser.Press(Url, "answer");
+        var version = (await Browser.Page(take)).QuerySelector("[name=version]")!.GetAttribute("value")!;
+        await Browser.Commit(take, 0, 0);
+
+        await Browser.Press(take, "answer", ("version", version), ("control-0", "3"), ("control-1", "1"));
+
+        Assert.Equal("What would you change?", (await Browser.Page(take)).Read("h1"));
+    }
+
+    [Fact]
+    public async Task I_do_not_know_checks_no_point()
+    {
+        var take = await Browser.Commit(await Browser.Press(Url, "reveal"), 3, 1);
+
+        var result = await Browser.Page(await Browser.Finish(take, points: 4));
+
+        Assert.Equal(["It held", "0 of 4 points"], result.QuerySelectorAll(".take-result b").Select(Text));
+    }
+
+    [Fact]
+    public async Task Practice_on_the_same_day_changes_nothing_and_the_next_day_brings_the_other_situation()
+    {
+        await Browser.Finish(await Decide(1, 1), points: 4);
+        await Browser.Finish(await Decide(4, 2), points: 4);
+        Assert.True(await IsShaky());
+        App.Pass(1);
+
+        await Browser.Finish(await Decide(2, 3), points: 4);
+
+        Assert.False(await IsShaky());
+        var rows = (await Browser.Page("/progress")).QuerySelectorAll(".score-row");
+        Assert.Equal(["It held", "It held", "It broke"], rows.Select(row => row.Read(".figure")));
+        Assert.Equal(["Quorums", "Quorums · Practice", "Quorums"], rows.Select(row => row.Read("small")));
+    }
+
+    [Fact]
+    public async Task A_failed_take_is_the_first_on_the_next_days_plan()
+    {
+        await Start(10);
+        await Browser.Finish(await Decide(1, 1), points: 4);
+        App.Pass(1);
+
+        Assert.Equal(Url, await Open("Explain"));
+    }
+
+    [Fact]
+    public async Task Typed_words_stay_text_and_only_their_author_can_read_them()
+    {
+        const string Words = "I'd wait for <b>four</b>.";
+        var take = await Browser.Commit(await Browser.Press(Url, "answer", ("text", Words)), 3, 1);
+
+        var result = await Browser.Finish(take, points: 4);
+
+        Assert.Equal(Words, (await Browser.Page(result)).Read(".own-words .typed"));
+        await App.CreateClient().Page(result, HttpStatusCode.NotFound);
+    }
+
+    [Fact]
+    public async Task A_take_without_a_scenario_does_not_claim_a_run()
+    {
+        var situations = Bank.FindSituations("consensus/flp")!;
+
+        var result = await Browser.Page(await Browser.CompleteTake("/explain/consensus/flp", situations, holds: true));
+
+        Assert.Equal("Checked against the key Correct", result.Read(".take-result div")[..31]);
+    }
+
+    [Fact]
+    [Trait("Category", "Sampled")]
+    public async Task Every_situation_can_be_taken_to_its_end()
+    {
+        var topics = Bank.Topics.Where(topic => Bank.FindSituations(topic.Slug) is not null).ToList();
+        var sample = Sweep.Sample(topics).ToList();
+        foreach (var holds in new[] { false, true })
+        {
+            foreach (var topic in sample)
+            {
+                var url = await Browser.CompleteTake($"/explain/{topic.Slug}", Bank.FindSituations(topic.Slug)!, holds);
+
+                Assert.Equal(holds, (await Browser.Page(url)).Read("h1") == "You can explain this.");
+            }
+
+            App.Pass(1);
+        }
+    }
+
+    private async Task<string> Decide(int w, int r) =>
+        await Browser.Commit(await Browser.Press(Url, "answer"), w - 1, r - 1);
+
+    private async Task<bool> IsShaky() =>
+        (await Browser.Page($"/guides/{Topic}")).QuerySelector(".guide-standing [data-standing=Shaky]") is not null;
+}

@@ -1,0 +1,48 @@
+using System.Globalization;
+using System.Net;
+using Interview.Questions.Situations;
+using Interview.Web.Tests.Hosting;
+
+namespace Interview.Web.Tests.Study.Explain;
+
+/// <summary>Takes Explain over HTTP.</summary>
+internal static class TakeDriver
+{
+    /// <summary>Presses a button, and returns the URL that it leads to.</summary>
+    public static async Task<string> Press(
+        this HttpClient browser, string url, string act, params (string Name, string Value)[] fields)
+    {
+        using var response = await browser.Submit(url, "form.question", [("act", act), .. fields]);
+        Assert.Equal(HttpStatusCode.Redirect, response.StatusCode);
+        return response.Headers.Location!.OriginalString;
+    }
+
+    /// <summary>Commits to the options at the given positions.</summary>
+    public static Task<string> Commit(this HttpClient browser, string url, params IEnumerable<int> options) =>
+        browser.Press(url, "answer", [.. options.Select((option, index) => ($"control-{index}", Format(option)))]);
+
+    /// <summary>Skips whatever decisions are left, and checks the first points.</summary>
+    public static async Task<string> Finish(this HttpClient browser, string url, int points)
+    {
+        while (await browser.Page(url) is var page && page.QuerySelector("[data-phase=Check]") is null)
+        {
+            await browser.Press(url, page.QuerySelector("[value=reveal]") is null ? "next" : "reveal");
+        }
+
+        return await browser.Press(url, "next", [.. Enumerable.Range(0, points).Select(at => ("option", Format(at)))]);
+    }
+
+    /// <summary>Completes a topic's next take with all points checked, and returns its result's URL.</summary>
+    public static async Task<string> CompleteTake(
+        this HttpClient browser, string url, TopicSituations situations, bool holds)
+    {
+        var version = (await browser.Page(url)).QuerySelector("[name=version]")!.GetAttribute("value")!;
+        var script = situations.Scripts.Single(script => script.Id == version.Split('.')[1]);
+        var options = script.First.ListCombinations()
+            .First(options => DecisionJudge.Judge(script.First, options).Holds == holds);
+        var take = await browser.Commit(await browser.Press(url, "answer"), options);
+        return await browser.Finish(take, script.Points.Length);
+    }
+
+    private static string Format(int number) => number.ToString(CultureInfo.InvariantCulture);
+}
