@@ -65,7 +65,7 @@ takes:
           headline: Two sales get the same key, and only one is charged.
           reply: >-
             Two terminals each sent their receipt number 1, so the second sale passed for a retry. Scope a key to
-            whoever issued it.
+            the client that issued it.
       lesson: >-
         A key doesn't have to be random. It has to be the same for every attempt at one operation, and different for any
         other operation, from any client.

@@ -37,6 +37,9 @@ public sealed class FollowUpPrompt(
     private static readonly JsonSerializerOptions Json =
         new(JsonSerializerDefaults.Web) { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
+    /// <summary>Whether there are words to respond to.</summary>
+    public bool HasAnswer => answer.Text.Length > 0;
+
     /// <summary>Creates the prompt for a solo mock's step, which has to have an answer.</summary>
     public static FollowUpPrompt ForStep(StepState state)
     {

@@ -173,7 +173,7 @@ public sealed class CoachTests
 
         var list = _learner.On(6).List;
         Assert.Equal(kept, string.Join(' ', list.Left.Select(item => item.Activity)));
-        Assert.InRange(list.Minutes, minutes - 6, minutes); // a mistake, a guide, and a question take 6
+        Assert.InRange(list.Minutes, minutes - 7, minutes); // a review takes up to 6, and takes leave 1 of their 10
         Assert.Equal(whole.Items.Select(item => item.Key), list.Items.Select(item => item.Key));
     }
 

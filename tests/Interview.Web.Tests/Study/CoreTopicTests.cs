@@ -25,8 +25,8 @@ public sealed class CoreTopicTests(App app)
     private QuestionBank Bank => app.Services.GetRequiredService<QuestionBank>();
 
     [Fact]
-    public void Each_has_a_long_guide_with_an_interview() => Assert.All(ListSections(), section =>
-        Assert.True(section.Guide is { IsLong: true, Interview.Checks: [_, ..] }, section.Topic.Slug));
+    public void Each_has_a_long_guide_with_situations() => Assert.All(ListSections(), section =>
+        Assert.True(section.Guide!.IsLong && Bank.FindSituations(section.Topic.Slug) is not null, section.Topic.Slug));
 
     [Fact]
     public void Each_has_ten_closed_questions_lists_eight_and_saves_three() => Assert.All(ListSections(), section =>
@@ -44,20 +44,9 @@ public sealed class CoreTopicTests(App app)
     });
 
     [Fact]
-    public void Every_drill_that_a_guide_names_can_be_asked()
-    {
-        var named = Bank.Guides.Select(guide => guide.Interview).Where(interview => interview?.Mock is not null);
-        foreach (var interview in named)
-        {
-            var mock = Bank.Mocks.Single(mock => mock.Slug == interview!.Mock);
-            var titles = mock.Stages[^1].Prompts.Select(prompt => prompt.Question.Trim('"')).ToList();
-            var scripts = Bank.Scripts.GetScript(mock).Drills;
-            Assert.All(interview!.Drills, title => Assert.True(
-                scripts[titles.IndexOf(title)] is { Predictions: [_, ..] } script
-                    && script.Options.Any(fix => fix.Holds),
-                title));
-        }
-    }
+    public void Every_topic_of_the_core_subjects_has_situations() => Assert.All(
+        Bank.Topics.Where(topic => topic.Module.Slug is "concurrency" or "replication" or "failures" or "consensus"),
+        topic => Assert.True(Bank.FindSituations(topic.Slug) is not null, topic.Slug));
 
     [Fact]
     public async Task Test_yourself_lists_all_but_the_saved_questions()

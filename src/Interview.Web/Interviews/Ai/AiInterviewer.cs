@@ -24,7 +24,7 @@ internal sealed partial class AiInterviewer(
     /// <summary>Returns null unless a model is connected, and its reply is usable.</summary>
     public async Task<ModelReplied?> Reply(FollowUpPrompt prompt, HttpContext visitor)
     {
-        if (settings is null || !limits.Allow(visitor))
+        if (settings is null || !prompt.HasAnswer || !limits.Allow(visitor))
         {
             return null;
         }

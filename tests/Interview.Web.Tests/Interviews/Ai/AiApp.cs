@@ -1,3 +1,4 @@
+using Interview.Mocks.Prompts;
 using Interview.Mocks.Tests;
 using Interview.Mocks.Tests.Solo;
 using Interview.Web.Interviews.Ai;
@@ -51,7 +52,8 @@ internal sealed class AiApp : IAsyncDisposable
         var played = new PlayedSolo().SkipTo("dive-1");
         played.Answer(answer);
         var interviewer = _services.GetRequiredService<AiInterviewer>();
-        return (await interviewer.Reply(played.Current, new DefaultHttpContext()))?.FollowUp.Ask;
+        var prompt = FollowUpPrompt.ForStep(played.Current);
+        return (await interviewer.Reply(prompt, new DefaultHttpContext()))?.FollowUp.Ask;
     }
 
     /// <summary>Exhausts the visitor's request quota for turns.</summary>
