@@ -29,7 +29,7 @@ public sealed class EarlierShortMockTests(AppWithClock app) : PlanTest(app)
 
         Assert.Contains("You: Two of <b>three</b>.", text, StringComparison.Ordinal);
         Assert.Contains("By your own account: I made 1 of 4 points", text, StringComparison.Ordinal);
-        Assert.Contains("What works? Your answer (a mistake): Only reads", text, StringComparison.Ordinal);
+        Assert.Contains("Your answer (a mistake): Only reads", text, StringComparison.Ordinal);
         await App.CreateClient().Page(Url, HttpStatusCode.NotFound);
     }
 

@@ -78,16 +78,20 @@ public sealed class TodayTests(AppWithClock app) : PlanTest(app)
         App.Pass(2);
 
         List<(string Area, string Counter)> steps = [];
-        for (var url = await Open(); !url.StartsWith("/speak/", StringComparison.Ordinal); url = await Next(url))
+        for (var url = await Open(); ; url = await Next(url))
         {
             var page = await Browser.Page(url);
             steps.Add((url.Split('/')[1], Text(Assert.Single(page.QuerySelectorAll(".quiz-bar"))).Split(':')[0]));
+            if (steps[^1].Area == "explain")
+            {
+                break;
+            }
         }
 
         var total = steps[0].Counter.Split(' ')[^1];
         Assert.Equal(steps.Select((_, index) => $"{index + 1} of {total}"), steps.Select(step => step.Counter));
         Assert.Equal(
-            ["guides", "questions", "today"],
+            ["explain", "guides", "questions", "today"],
             steps.Select(step => step.Area).Except(["scenarios", "lookup"]).Order());
     }
 
