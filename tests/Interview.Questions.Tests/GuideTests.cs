@@ -161,7 +161,7 @@ public sealed class GuideTests : IDisposable
     [Fact]
     public void A_guide_that_names_a_short_mock_stays_in_the_bank()
     {
-        _folder.Write(Path, Good.Replace("sources:", "interview: { opening: a/b }\nsources:", StringComparison.Ordinal));
+        _folder.Write(Path, Good.Replace("sources:", "interview: { mock: chat }\nsources:", StringComparison.Ordinal));
 
         Assert.Single(_folder.Load().Guides);
     }

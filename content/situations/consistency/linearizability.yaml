@@ -7,6 +7,7 @@ say: Once a write has returned, every read that starts later sees it, from any c
 takes:
   - id: revoked-api-key
     scenario: quorum-inversion?n=5
+    names: { Writer: Admin, Reader: Gateway, old: valid, new: revoked }
     situation: >-
       API keys live on five replicas, with no leader. One admin revokes a key, and the write reaches the replicas one by
       one. Meanwhile, gateways check the key: each asks any R replicas, and goes by the newest answer. With write-back,

@@ -8,6 +8,7 @@ takes:
   - id: concert-seats
     scenario: partition?keys=1
     slots: { item: seat, key: seat, side-a: East, side-b: West }
+    names: { "1": Ana, "2": Ben, "3": Ben, "4": Ben, old: free, reads old: sees free, reads: sold to, saved: sold to }
     situation: >-
       You sell concert seats from two regions, East and West, and every node has a copy of the seat map. Most customers
       are in East. The link between the regions can fail for hours, and customers then reach only their own region.

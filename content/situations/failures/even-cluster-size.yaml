@@ -7,6 +7,7 @@ say: An even number of voters survives no more crashes than the odd number below
 takes:
   - id: one-more-to-be-safe
     scenario: cluster-size
+    names: { site: zone }
     situation: >-
       Your etcd cluster has three voters, one in each of zones A, B, and C. A teammate wants to add a fourth, to be
       safe. Zone A has spare machines, so it gets at least two voters, and the rest are spread evenly over B and C.

@@ -8,7 +8,8 @@ say: Only a group with a majority of the votes can commit. There's at most one, 
 takes:
   - id: firewall-change
     scenario: partition?n=5&keys=1&duration=60
-    slots: { item: item, key: stock }
+    slots: { item: item, key: buyer }
+    names: { "1": Ana, "3": Ben, "4": Ben, old: unsold, reads: sold to, saved: sold to }
     situation: >-
       Your inventory database has five nodes. A bad firewall rule can split them anywhere, for any length of time, and
       clients still reach both sides. A teammate wants to add a witness, a sixth vote with no data, to break ties. It

@@ -7,6 +7,7 @@ say: Unless each write waits for a second region, losing a region can lose confi
 takes:
   - id: survive-a-region
     scenario: cluster-size?n=5
+    names: { site A: Virginia, site B: Oregon }
     situation: >-
       Your ledger runs Raft on five replicas. Most customers are near Virginia (A), and your second region is Oregon
       (B). You could open a third in Ohio (C). A write can afford one round trip between regions.

@@ -7,6 +7,7 @@ say: The overlap covers acknowledged writes, with strict quorums.
 takes:
   - id: blocked-cards
     scenario: quorum?n=5
+    names: { Writer: Block, Reader: Payment }
     situation: >-
       Each card's status lives on five replicas in a large cluster, and every payment reads it. With a sloppy quorum,
       other nodes stand in for replicas that are down, and hand their writes over later. Reads only ask the five

@@ -9,6 +9,7 @@ takes:
   - id: order-placed
     scenario: dual-write
     slots: { producer: order service, item: order, consumer: warehouse, effect: shipment }
+    names: { Mark it as done: Delete the event, marks: deletes }
     situation: >-
       Your order service saves an order in PostgreSQL, and publishes an event that makes the warehouse ship it. The
       broker is durable, but can't join a database transaction. The service, and any relay that you add, can crash at

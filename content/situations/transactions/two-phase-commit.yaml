@@ -56,7 +56,7 @@ takes:
           Asks the others, and commits if none knows: on-timeout=commit&peers=on
       require:
         - need: Every database does what the coordinator decides.
-          cases: [crash=p0, crash=p1, crash=p2, crash=p3, crash=p4, crash=p5]
+          cases: [crash=p4, crash=p1, crash=p0, crash=p2, crash=p3, crash=p5]
           always: atomic
           headline: The log says "{outcome}", and the databases do the opposite.
           reply: >-

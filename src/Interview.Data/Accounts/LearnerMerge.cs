@@ -1,5 +1,6 @@
 using Interview.Data.Bookmarks;
 using Interview.Data.Drafts;
+using Interview.Data.Explain;
 using Interview.Data.Learning;
 using Interview.Data.Mocks;
 using Interview.Data.Model;
@@ -48,6 +49,7 @@ internal static class LearnerMerge
         }
 
         await ShortInterviews.Renumber(db, account);
+        await Takes.Recount(db, account);
     }
 
     /// <summary>Copies the visitor's upcoming interview to an account that has none.</summary>

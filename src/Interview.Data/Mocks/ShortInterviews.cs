@@ -8,7 +8,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Mocks;
 
-/// <summary>Reads the short mocks that learners took before Explain. They're kept until their learner is deleted.</summary>
+/// <summary>Reads the short mocks from before Explain. They're kept until their learner is deleted.</summary>
 public sealed class ShortInterviews(IDbContextFactory<InterviewDb> contexts)
 {
     internal static readonly JsonSerializerOptions JsonOptions =

@@ -222,9 +222,8 @@ public abstract class InterviewDb(DbContextOptions options) : DbContext(options)
         ConfigureKeys(modelBuilder.Entity<OwnQuestionRow>());
         ConfigureKeys(modelBuilder.Entity<OwnPictureRow>());
         ConfigureKeys(modelBuilder.Entity<ProblemReportRow>());
-        ConfigureKeys(modelBuilder.Entity<ShortInterviewRow>());
-        ConfigureKeys(modelBuilder.Entity<TakeRow>());
         ConfigureKeys(modelBuilder.Entity<DeletionRow>());
+        ExplainTables.Configure(modelBuilder);
         StudyPlanTable.Configure(modelBuilder);
         TeamTables.Configure(modelBuilder);
         IntegrationTables.Configure(modelBuilder);
@@ -343,18 +342,6 @@ public abstract class InterviewDb(DbContextOptions options) : DbContext(options)
         drafts.HasKey(draft => new { draft.UserId, draft.Name });
         drafts.HasOne<UserRow>().WithMany().HasForeignKey(draft => draft.UserId).OnDelete(DeleteBehavior.Cascade);
         drafts.HasIndex(draft => draft.ChangedAt);
-    }
-
-    private static void ConfigureKeys(EntityTypeBuilder<ShortInterviewRow> interviews)
-    {
-        interviews.HasOne<UserRow>().WithMany().HasForeignKey(row => row.UserId).OnDelete(DeleteBehavior.Cascade);
-        interviews.HasIndex(row => new { row.UserId, row.Topic, row.Number });
-    }
-
-    private static void ConfigureKeys(EntityTypeBuilder<TakeRow> takes)
-    {
-        takes.HasOne<UserRow>().WithMany().HasForeignKey(row => row.UserId).OnDelete(DeleteBehavior.Cascade);
-        takes.HasIndex(row => new { row.UserId, row.Topic });
     }
 
     private static void ConfigureKeys(EntityTypeBuilder<DeletionRow> deletions)

@@ -9,7 +9,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Interview.Data.Upgrades;
 
-/// <summary>Stores each short mock's questions, answers, and results as text, since Explain replaces its page.</summary>
+/// <summary>Stores each short mock's questions, answers, and results as text, since its engine is gone.</summary>
 internal sealed class Step13ShortMockReports(
     IQuestionSource questions, QuestionSnapshots snapshots, ILogger<Step13ShortMockReports> log) : IUpgradeStep
 {
@@ -57,7 +57,8 @@ internal sealed class Step13ShortMockReports(
         }
 
         var given = answer.Text.Length == 0 ? "I don't know" : check.Describe(answer.Text).Plain;
-        return [new("", check.Prompt.Plain), ToResult(answer, given), new("The correct answer", check.RightAnswer.Plain)];
+        var key = new FrozenLine("The correct answer", check.RightAnswer.Plain);
+        return [new("", check.Prompt.Plain), ToResult(answer, given), key];
     }
 
     private FrozenLine[] ListLines(ShortInterview interview, ShortInterviewAnswer answer, Question? check) =>

@@ -9,7 +9,8 @@ namespace Interview.Mocks.Explain;
 public sealed record DecisionStep(string Id, DecisionRound Round, ImmutableArray<StepEvent> Events, int MaxTries)
 {
     /// <summary>The learner's own decisions, oldest first.</summary>
-    public IReadOnlyList<Decision> Tries => [.. Events.OfType<DecisionCommitted>().Select(entry => entry.Decision)];
+    public ImmutableArray<Decision> Tries =>
+        [.. Events.OfType<DecisionCommitted>().Select(entry => entry.Decision)];
 
     /// <summary>The decision that holds, if the learner asked to see it.</summary>
     public Decision? Solution => Events.OfType<SolutionShown>().FirstOrDefault()?.Decision;
@@ -23,10 +24,10 @@ public sealed record DecisionStep(string Id, DecisionRound Round, ImmutableArray
     /// <summary>Whether something that holds is on the screen, so that only moving on is left.</summary>
     public bool IsOver => Shown is { Holds: true };
 
-    public bool CanCommit => !IsOver && Tries.Count < MaxTries;
+    public bool CanCommit => !IsOver && Tries.Length < MaxTries;
 
     /// <summary>The decision that counts has to be made before its solution is shown.</summary>
-    public bool CanReveal => !IsOver && (Tries.Count > 0 || Id != Take.FirstStep);
+    public bool CanReveal => !IsOver && (Tries.Length > 0 || Id != Take.FirstStep);
 
     public bool IsFinished => Events.OfType<StepFinished>().Any();
 }

@@ -88,7 +88,8 @@ public sealed record Take(string Topic, TakeScript Script, bool Counts)
     public FollowUpPrompt CreatePrompt()
     {
         var round = Script.First;
-        var task = string.Join(' ', round.Requirements.Select(required => required.Need).Prepend(round.Situation.Plain));
+        var needs = round.Requirements.Select(requirement => requirement.Need);
+        var task = string.Join(' ', needs.Prepend(round.Situation.Plain));
         return new FollowUpPrompt(CheckStep, task, new SpokenQuestion(Topic, round.Ask, Script.Points), new(Words));
     }
 

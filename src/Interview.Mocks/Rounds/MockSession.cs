@@ -39,7 +39,7 @@ public sealed record MockSession(
     /// <summary>The candidate's other rounds of this mock. Loaded only while a solo round is in progress.</summary>
     public ImmutableArray<OtherRound> OtherRounds { get; init; } = [];
 
-    /// <summary>The drills from the candidate's ten-minute interviews, loaded with the other rounds.</summary>
+    /// <summary>The drills from the candidate's short mocks, loaded with the other rounds.</summary>
     public ImmutableArray<SeenDrill> SeenDrills { get; init; } = [];
 
     /// <summary>The ID of the partner match that this round belongs to, if any.</summary>

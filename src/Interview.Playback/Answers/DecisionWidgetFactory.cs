@@ -1,8 +1,6 @@
 using System.Collections.Immutable;
-using Interview.Playback.Drawing;
 using Interview.Playback.Narrators;
 using Interview.Playback.Races;
-using Interview.Playback.Stage;
 using Interview.Playback.Widgets;
 using Interview.Questions;
 using Interview.Questions.Checking;

@@ -25,7 +25,7 @@ public sealed class CompletionChecker(DateOnly day, StudyProgress progress, IRea
         return item with { Progress = IsDone(item) ? 1 : 0 };
     }
 
-    /// <summary>Lists the topics of an item of Explain that have no finished take on its day.</summary>
+    /// <summary>Lists the topics of an item of Explain that have no result on its day.</summary>
     public IEnumerable<string> ListToExplain(DayItem item) =>
         item.Subjects.Where(topic => !DidToday(StudyActionKind.Interviewed, topic));
 

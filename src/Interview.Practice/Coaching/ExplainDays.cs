@@ -8,7 +8,7 @@ internal sealed class ExplainDays(DateOnly day, StudyProgress progress)
     /// <summary>The time that a day sets aside, unless more failed takes are due.</summary>
     public const int UsualMinutes = 10;
 
-    private const int TakeMinutes = 3;
+    public const int TakeMinutes = 3;
 
     /// <summary>A topic is recent for this many days after an answer.</summary>
     private const int RecentDays = 2;

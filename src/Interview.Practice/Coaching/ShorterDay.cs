@@ -49,6 +49,12 @@ internal static class ShorterDay
             return DayItem.FromLessons(item.Activity, item.Lessons, minutes);
         }
 
+        if (item.Activity == Activity.Explain)
+        {
+            var count = Math.Min(item.Subjects.Length, (int)(minutes / ExplainDays.TakeMinutes));
+            return item with { Subjects = item.Subjects[..count], Minutes = count * ExplainDays.TakeMinutes };
+        }
+
         return item;
     }
 }

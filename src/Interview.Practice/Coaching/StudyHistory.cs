@@ -100,7 +100,7 @@ public enum StudyActionKind
     /// <summary>Solved a coding exercise.</summary>
     Coded,
 
-    /// <summary>Finished a take of Explain on a topic.</summary>
+    /// <summary>Passed or failed a take of Explain that counts.</summary>
     Interviewed,
 
     /// <summary>Said "I know this" about a topic.</summary>

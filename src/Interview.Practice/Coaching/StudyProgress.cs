@@ -183,14 +183,17 @@ public sealed class StudyProgress(Syllabus syllabus, Goal goal)
     internal void Apply(PastTake take)
     {
         _takes[take.Topic] = _takes.GetValueOrDefault(take.Topic, []).Add(take);
-        if (take is { Counts: true, IsPassed: { } isPassed })
+        if (take is not { Counts: true, IsPassed: { } isPassed })
         {
-            Estimates.RecordTake(take.Topic, isPassed);
+            return;
         }
 
-        if (take.IsFinished)
+        Apply(new StudyAction(take.Day, StudyActionKind.Interviewed, take.Topic));
+
+        // A topic that has lost its situations could never be passed again.
+        if (syllabus.FindTopic(take.Topic) is not { Situations.IsEmpty: true })
         {
-            Apply(new StudyAction(take.Day, StudyActionKind.Interviewed, take.Topic));
+            Estimates.RecordTake(take.Topic, isPassed);
         }
     }
 

@@ -3,7 +3,7 @@ namespace Interview.Practice.Explain;
 /// <summary>The result of a take of Explain, as far as it has come.</summary>
 /// <param name="Topic">The topic's slug.</param>
 /// <param name="Situation">The ID of its situation.</param>
-/// <param name="Day">The study day of its first decision, or of its answer until then.</param>
+/// <param name="Day">The study day on which it passed or failed, or until then, of its latest step.</param>
 /// <param name="Counts">Whether it decides the topic's standing. Otherwise it's practice.</param>
 public sealed record PastTake(string Topic, string Situation, DateOnly Day, bool Counts)
 {

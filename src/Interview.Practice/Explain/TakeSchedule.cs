@@ -36,6 +36,10 @@ public sealed class TakeSchedule(IReadOnlyList<string> situations, IEnumerable<P
         return (counts ? NextSituation : situations.MaxBy(FindLastDay)!, counts);
     }
 
+    /// <summary>Whether a take of a situation could have counted on a day, after the given takes.</summary>
+    public bool Allows(string situation, DateOnly day) =>
+        _counted.TrueForAll(take => take.Day < day) && FindLastDay(situation).AddDays(DaysUntilRepeat) <= day;
+
     private DateOnly FindLastDay(string situation) =>
         _counted.Where(take => take.Situation == situation).Max(take => (DateOnly?)take.Day) ?? DateOnly.MinValue;
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
+using Interview.Questions.Kinds;
 using Interview.Questions.Kinds.SingleChoice;
 using Interview.Questions.Reading;
 
@@ -22,9 +23,8 @@ internal static class ChoiceRoundReader
             return null;
         }
 
-        var options = choice.Options.Select(option => new ControlOption(
-            option.Text with { Html = option.LabelHtml },
-            Reply: option.IsRight ? null : option.Feedback ?? RichText.Of("Not quite.")));
+        var options = choice.Options.Select(option =>
+            new ControlOption(option.Text with { Html = option.LabelHtml }, Reply: FindReply(option)));
         var control = new DecisionControl("Options", [.. choice.KeepsOrder ? options : Shuffle(options)]);
         return new DecisionRound(choice.Prompt, "What's your answer, and why?", [control], choice.Explanation);
     }
@@ -43,6 +43,24 @@ internal static class ChoiceRoundReader
         var control = new DecisionControl("Options", [.. Shuffle(options)]);
         return new DecisionRound(
             RichText.Of(take.Text("situation")), take.Text("ask"), [control], RichText.Of(take.Text("lesson")));
+    }
+
+    /// <summary>An option's feedback rebuts its misconception, so that has to come first.</summary>
+    private static RichText? FindReply(ChoiceOption option)
+    {
+        if (option.IsRight)
+        {
+            return null;
+        }
+
+        var feedback = option.Feedback ?? RichText.Of("Not quite.");
+        if (option.Misconception is not { } name)
+        {
+            return feedback;
+        }
+
+        var claim = RichText.Of($"Misconception: “{name.TrimEnd('.')}.”");
+        return new RichText($"<p><b>{claim.Html}</b></p>{feedback.Html}", $"{claim.Plain} {feedback.Plain}");
     }
 
     private static ControlOption ReadOption(YamlMap map, FaultList faults)

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Questions.Situations;
 
-/// <summary>A decision with its verdict. It's stored, so a later change to a model doesn't change the verdict.</summary>
+/// <summary>A decision with its verdict. It's stored, so a later change to a model doesn't affect it.</summary>
 /// <param name="Options">The index of the chosen option of each control.</param>
 /// <param name="Reply">What the interviewer says to a decision that broke, or null if it held.</param>
 public sealed record Decision(ImmutableArray<int> Options, RichText? Reply)

@@ -75,7 +75,7 @@ internal sealed class ScenarioRoundReader(Fields round, FaultList faults)
         if (maps.Length is 0 or > MaxRequirements)
         {
             faults.Add(
-                round.LineOf("require"), $"The round has {maps.Length} requirements.", $"Write 1 to {MaxRequirements}.");
+                round.LineOf("require"), $"There are {maps.Length} requirements.", $"Write 1 to {MaxRequirements}.");
         }
 
         return [.. maps.Select(ReadRequirement)];

@@ -31,13 +31,16 @@ internal sealed class SituationsReader(string topic, FaultList faults, ContentFi
         if (points.Length is < MinPoints or > MaxPoints)
         {
             faults.Add(
-                fields.LineOf("points"), $"The topic has {points.Length} points.", $"Write {MinPoints} or {MaxPoints}.");
+                fields.LineOf("points"),
+                $"The topic has {points.Length} points.",
+                $"Write {MinPoints} or {MaxPoints}.");
         }
 
         var line = fields.Text("say");
         var takes = fields.Maps("takes");
-        ImmutableArray<TakeScript> scripts = [.. takes.Select(take => ReadScript(take, points, line)).OfType<TakeScript>()];
-        if (takes.Length != TakeCount || scripts.DistinctBy(script => script.Id).Count() != scripts.Length)
+        var scripts = takes.Select(take => ReadScript(take, points, line)).OfType<TakeScript>().ToImmutableArray();
+        var idCount = scripts.DistinctBy(script => script.Id, StringComparer.Ordinal).Count();
+        if (takes.Length != TakeCount || idCount != scripts.Length)
         {
             faults.Add(fields.LineOf("takes"), "The topic doesn't have two different takes.", "Write exactly two.");
         }

@@ -1,6 +1,5 @@
 using Interview.Data.Accounts;
 using Interview.Data.Crash;
-using Interview.Data.Mocks;
 using Interview.Data.Model;
 using Interview.Data.Preferences;
 using Interview.Data.Questions;

@@ -1,5 +1,4 @@
 using Interview.Data.Crash;
-using Interview.Data.Mocks;
 using Interview.Data.Partners;
 using Interview.Data.Preferences;
 using Interview.Data.Teams.Messages;

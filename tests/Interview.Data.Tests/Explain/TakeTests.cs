@@ -1,5 +1,7 @@
 using Interview.Data.Explain;
+using Interview.Data.Tests.Accounts;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Teams;
 using Interview.Mocks.Explain;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -44,6 +46,22 @@ public abstract class TakeTests(Database database)
 
         var past = Assert.Single(await Takes.ListForUser(user, Learner.Cancel));
         Assert.Equal((SampleTake.Day.AddDays(1), false), (past.Day, past.Held));
+    }
+
+    [Theory, InlineData(0, false), InlineData(2, false), InlineData(3, true)]
+    public async Task A_visitor_s_take_counts_after_signing_in_only_if_the_account_s_would_have(int days, bool counts)
+    {
+        var account = await TestTeam.Account(database);
+        var visitor = await database.Visitors.Create(Learner.Cancel);
+        var failed = await Load(account, await Start(account));
+        await Takes.TrySave(account, failed, failed.Commit(0), SampleTake.Day);
+        database.Clock.Advance(TimeSpan.FromMinutes(1));
+        var held = await Load(visitor, await Start(visitor));
+        await Takes.TrySave(visitor, held, held.Commit(1), SampleTake.Day.AddDays(days));
+
+        await database.SignIn(account, visitor);
+
+        Assert.Equal([true, counts], (await Takes.ListForUser(account, Learner.Cancel)).Select(take => take.Counts));
     }
 
     private Task<Guid?> Start(Guid user) =>

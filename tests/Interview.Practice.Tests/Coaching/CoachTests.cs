@@ -139,6 +139,16 @@ public sealed class CoachTests
     }
 
     [Fact]
+    public void With_less_time_as_many_failed_takes_stay_as_fit()
+    {
+        SavedSyllabus.Syllabus.Topics.Take(7).ToList().ForEach(topic => _learner.Explain(1, topic.Slug, holds: false));
+
+        _learner.LessTime = new LessTime(20, []);
+
+        Assert.Equal(6, _learner.On(2).List.Left.Single(item => item.Activity == Activity.Explain).Subjects.Length);
+    }
+
+    [Fact]
     public void A_failed_take_makes_a_solid_topic_shaky_until_one_passes_and_never_moves_its_chance()
     {
         var topic = SavedSyllabus.Syllabus.Topics.First(topic => topic.Questions.Length >= 4).Slug;

@@ -47,6 +47,7 @@ internal sealed class CartMergeNarrator : SnapshotsNarrator
                 $"{CartMergeModel.Format(Model.Phone)} [merge|∪] {CartMergeModel.Format(Model.Laptop)}",
             { Kind: "or-set" } => "A removal only deletes [merge|the additions it has seen]",
             { Kind: "ask" } => $"Neither {Store} replaces the other, so [merge|the user merges them]",
+            { HasStamps: true } => $"[merge|The {NewerDevice}'s {Store}] wins, and replaces the other",
             _ => $"[merge|The {NewerDevice}'s {Store}] is newer, and replaces the other",
         },
         CreateFigure($"In the {Store}", "items"),

@@ -63,7 +63,7 @@ public sealed class CartMergeModel
     /// <summary>Whether the laptop's clock is five minutes fast.</summary>
     public bool HasFastClock { get; }
 
-    public ImmutableArray<string> Start => Sorted(CartCopy.Start.Items.Elements);
+    public ImmutableArray<string> Start { get; } = Sorted(CartCopy.Start.Items.Elements);
 
     public ImmutableArray<string> Phone => Sorted(_phone.Items.Elements);
 

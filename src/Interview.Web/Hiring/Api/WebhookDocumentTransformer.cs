@@ -38,7 +38,10 @@ internal sealed class WebhookDocumentTransformer : IOpenApiDocumentTransformer
             Required = true,
             Content = new Dictionary<string, IOpenApiMediaType>(StringComparer.Ordinal)
             {
-                ["application/json"] = new OpenApiMediaType { Schema = new OpenApiSchemaReference(SchemaName, document) },
+                ["application/json"] = new OpenApiMediaType
+                {
+                    Schema = new OpenApiSchemaReference(SchemaName, document),
+                },
             },
         },
         Responses = new OpenApiResponses

@@ -44,8 +44,7 @@ internal sealed class ExplainEndpoints(TakeLoader loader, Takes takes, DayReader
 
         if (take.Version == version && take.AwaitsReply && await model.Reply(take.CreatePrompt(), context) is { } reply)
         {
-            // Only a first decision sets the day.
-            await takes.TrySave(user, take, take with { Events = take.Events.Add(reply) }, today: default);
+            await takes.TrySave(user, take, take with { Events = take.Events.Add(reply) }, today: null);
         }
 
         // Another tab's request may have been first.
@@ -77,7 +76,7 @@ internal sealed class ExplainEndpoints(TakeLoader loader, Takes takes, DayReader
         // A second click sends what's already stored. Another tab's text would be lost, so it's shown.
         if (command.Text.Length > 0 && command.Text != take.Words)
         {
-            return new RefusalResult("That wasn't saved, because this take has moved on in another tab.", command.Text);
+            return new RefusalResult("That wasn't saved, because the page was out of date.", command.Text);
         }
 
         return TypedResults.LocalRedirect(url);

@@ -17,18 +17,26 @@ internal sealed class TakeLoader(QuestionBank bank, Takes takes)
     public async Task<Take?> Load(string topic, DailyPlan? day, Guid? id)
     {
         var past = ListPast(topic, day);
-        if ((id ?? past.FindLast(take => !take.IsFinished)?.Id) is { } stored)
+        if (id is { } stored)
         {
             return past.Exists(take => take.Id == stored) ? await takes.Find(day!.User, stored) : null;
         }
 
-        if (bank.FindSituations(topic) is not { Scripts: var scripts })
+        var next = FindSchedule(topic, day)?.Pick(day?.Date ?? DateOnly.MinValue);
+
+        // Practice that was left unfinished mustn't stand in the way of a take that counts.
+        if (past is [.., { IsFinished: false } latest] && (latest.Counts || next is not { Counts: true }))
+        {
+            return await takes.Find(day!.User, latest.Id);
+        }
+
+        if (next is not var (situation, counts))
         {
             return null;
         }
 
-        var (situation, counts) = FindSchedule(topic, day)!.Pick(day?.Date ?? DateOnly.MinValue);
-        return new Take(topic, scripts.First(script => script.Id == situation), counts) { Number = past.Count };
+        var script = bank.FindSituations(topic)!.Scripts.First(script => script.Id == situation);
+        return new Take(topic, script, counts) { Number = past.Count };
     }
 
     /// <summary>Returns null if the topic has no situations.</summary>

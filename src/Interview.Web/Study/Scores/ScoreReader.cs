@@ -78,7 +78,7 @@ internal sealed class ScoreReader(
             IsUnfinished = !take.IsFinished,
         };
 
-    /// <summary>A short mock's scores are in its day's questions and drills. This row only leads to its words.</summary>
+    /// <summary>A short mock's scores are in its day's other rows. This one only leads to its words.</summary>
     private ScoreRow CreateRow(ShortInterview interview, Func<DateTimeOffset, DateOnly> dayOf)
     {
         var url = ExplainUrls.GetShortMockUrl(interview.Topic, interview.Number);

@@ -1,4 +1,3 @@
-using Interview.Simulation.Kernel.Runs;
 using Interview.Simulation.Kernel.Search;
 using Interview.Simulation.Scenarios;
 using Interview.Simulation.Scenarios.DualWrite;

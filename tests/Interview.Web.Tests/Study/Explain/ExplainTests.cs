@@ -1,5 +1,4 @@
 using System.Net;
-using Interview.Architecture.Tests;
 using Interview.Questions;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Study.Today;
@@ -140,6 +139,44 @@ public sealed class ExplainTests(AppWithClock app) : PlanTest(app)
         App.Pass(1);
 
         Assert.Equal(Url, await Open("Explain"));
+    }
+
+    [Fact]
+    public async Task Practice_that_was_left_unfinished_gives_way_to_the_next_days_take()
+    {
+        await Browser.Finish(await Decide(1, 1), points: 4);
+        await Browser.Press(Url, "answer");
+        App.Pass(1);
+
+        await Browser.Finish(await Decide(2, 3), points: 4);
+
+        Assert.False(await IsShaky());
+    }
+
+    [Fact]
+    public async Task A_take_that_is_finished_the_next_day_is_that_days_take()
+    {
+        var take = await Decide(4, 2);
+        App.Pass(1);
+
+        await Browser.Finish(take, points: 4);
+
+        Assert.Equal("Today", (await Browser.Page("/progress")).Read(".score-days h3"));
+        Assert.Equal("Practice", (await Browser.Page(Url)).Read(".quiz-bar"));
+    }
+
+    [Fact]
+    public void The_reply_to_a_wrong_option_of_a_question_starts_with_its_misconception()
+    {
+        var scripts = Bank.Topics.SelectMany(topic => Bank.FindSituations(topic.Slug)?.Scripts ?? []);
+
+        var replies = scripts.Where(script => Bank.Find(script.Id) is not null)
+            .SelectMany(script => script.First.Controls[0].Options, (_, option) => option.Reply?.Plain)
+            .OfType<string>()
+            .ToList();
+
+        Assert.NotEmpty(replies);
+        Assert.All(replies, reply => Assert.StartsWith("Misconception: “", reply, StringComparison.Ordinal));
     }
 
     [Fact]
