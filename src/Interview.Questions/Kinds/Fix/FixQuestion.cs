@@ -82,7 +82,8 @@ public sealed record FixQuestion : DrillQuestion
         var broken = judgment.Broken
             .Select(verdict => $"{DescribeUnmet(verdict.Invariant.Text)} {verdict.Reason}")
             .Select(Phrases.Replace);
-        var needed = judgment.Unmet.Select(unmet => $"Also needed: {unmet.Condition.Text}. It is {unmet.Value.Text}.");
+        var needed = judgment.Unmet.Select(
+            unmet => $"{unmet.Condition.Fact.Label}: {unmet.Value.Text}. It has to be {unmet.Condition.Requirement}.");
         return Grade.Of(0, broken.Concat(needed));
     }
 

@@ -24,7 +24,10 @@ public sealed record FactCondition
     public FactDefinition Fact { get; }
 
     /// <summary>The condition in words, such as "Goodput: at least 80 %".</summary>
-    public string Text
+    public string Text => $"{Fact.Label}: {Requirement}";
+
+    /// <summary>What the value has to be, such as "at least 80 %".</summary>
+    public string Requirement
     {
         get
         {
@@ -36,7 +39,7 @@ public sealed record FactCondition
                 "<" => $"less than {_value}",
                 _ => _value,
             };
-            return Fact.Unit.Length > 0 ? $"{Fact.Label}: {words} {Fact.UnitOf(_value)}" : $"{Fact.Label}: {words}";
+            return Fact.Unit.Length > 0 ? $"{words} {Fact.UnitOf(_value)}" : words;
         }
     }
 

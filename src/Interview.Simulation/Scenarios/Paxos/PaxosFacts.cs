@@ -14,7 +14,7 @@ internal static class PaxosFacts
 
     public static readonly FactDefinition MayPropose = new(
         "may-propose",
-        "May be proposed",
+        "What proposer 2 may propose",
         "What proposer 2 may propose, given the promises it has received.",
         string.Empty);
 
