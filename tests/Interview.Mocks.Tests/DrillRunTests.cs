@@ -56,6 +56,21 @@ public sealed class DrillRunTests
     public void Only_the_wrong_fixes_are_shown_as_failing() => Assert.All(Drills, drill => Assert.All(
         drill.Fixes, fix => Assert.Equal(fix.Holds, drill.CreateFrame(fix.Run).Outcome != DesignOutcome.Breaks)));
 
+    [Theory]
+    [InlineData("lost-update", "the store credit ends at $1, not $2.")]
+    [InlineData("saga", "An undo fails, and leaves the order partly reserved.")]
+    public void The_payments_mock_speaks_of_dollars_and_orders(string scenario, string sentence)
+    {
+        var mock = ShippedContent.Bank.Mocks.Single(shipped => shipped.Slug == "payments");
+        var (index, script) = ShippedContent.Bank.Scripts.GetScript(mock).Drills.Index()
+            .Single(drill => drill.Item.Run.StartsWith(scenario, StringComparison.Ordinal));
+        var wrongFix = script.Options.First(fix => fix is { Holds: false, Run: not null });
+
+        var spans = Widgets.Create(wrongFix.Run!, mock, index)!.Frame.Sentence.Select(span => span.Text);
+
+        Assert.EndsWith(sentence, string.Concat(spans), StringComparison.Ordinal);
+    }
+
     private static bool Mentions(string text, Slot slot) =>
         Regex.IsMatch(text, $@"\b(?:{slot.Text}|{slot.Plural})\b", RegexOptions.IgnoreCase, Regex.InfiniteMatchTimeout);
 

@@ -534,4 +534,4 @@ curveballs:
       - fix: Send decrements, and retry until they're acknowledged
         outcome: fails
         why: Order no longer matters, but a retry subtracts twice.
-    slots: { item: update, store: travel site, first-sender: update 1, second-sender: updates 2 and 3 }
+    slots: { item: update, store: travel site, first-sender: update 1, second-sender: later updates }

@@ -10,8 +10,8 @@ internal sealed class LostUpdateNarrator : RaceNarrator
     protected override LostUpdateProgram Program => new(Settings) { Column = Column };
 
     protected override string Messages => $$"""
-        failure "A saved {{Item}} is overwritten: the {{Total}} ends at {{{Column}}}, not {Saved}."
-        success "The {{Store}} counts every {{Item}}, and the {{Total}} ends at {{{Column}}}."
+        failure "A saved {{Item}} is overwritten: the {{Total}} ends at {{Sign}}{{{Column}}}, not {{Sign}}{Saved}."
+        success "The {{Store}} counts every {{Item}}, and the {{Total}} ends at {{Sign}}{{{Column}}}."
         """;
 
     private Slot Actor => GetLabelSlot("actor", "client");
@@ -21,6 +21,9 @@ internal sealed class LostUpdateNarrator : RaceNarrator
     private Slot Total => GetLabelSlot("total", "counter");
 
     private Slot Store => GetLabelSlot("store", "database");
+
+    /// <summary>If each update is worth a dollar, as in "one-dollar refund", the total is in dollars, too.</summary>
+    private string Sign => Item.Text.StartsWith("one-dollar ", StringComparison.Ordinal) ? "$" : "";
 
     private string Column => ToIdentifier(Total.Text, "total");
 

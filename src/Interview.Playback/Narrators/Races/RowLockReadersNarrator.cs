@@ -5,7 +5,7 @@ namespace Interview.Playback.Narrators.Races;
 
 internal sealed class RowLockReadersNarrator : RaceNarrator
 {
-    public override IReadOnlyList<Slot> Slots => [Row, Update, OldValue, NewValue, FinalValue];
+    public override IReadOnlyList<Slot> Slots => [Row, Update, OldValue, NewValue];
 
     protected override RowLockProgram Program
     {
@@ -27,8 +27,6 @@ internal sealed class RowLockReadersNarrator : RaceNarrator
     private Slot OldValue => GetLabelSlot("value-1", "100");
 
     private Slot NewValue => GetLabelSlot("value-2", "110");
-
-    private Slot FinalValue => GetLabelSlot("value-3", "111");
 
     protected override string GetName(int client) => $"T{client + 1}";
 

@@ -95,7 +95,7 @@ internal sealed class SagaNarrator : Narrator
         if (GivesUp)
         {
             return (
-                $"A cancellation fails, and leaves the {item} partly {Words.Done}.",
+                $"{(Words.IsTrip ? "A cancellation" : "An undo")} fails, and leaves the {item} partly {Words.Done}.",
                 "An undo is a request like any other. It can fail, and [retry|nothing retries it].");
         }
 
