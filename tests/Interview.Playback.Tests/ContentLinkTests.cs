@@ -10,9 +10,12 @@ public sealed class ContentLinkTests
     [Fact]
     public void Every_link_in_the_content_opens_the_settings_that_were_checked()
     {
+        // A situation's controls complete its link, and its pictures don't lead to a page.
+        var situations = Path.Combine(ShippedContent.Folder, "situations");
         var content = string.Join('\n', Directory
             .EnumerateFiles(ShippedContent.Folder, "*", SearchOption.AllDirectories)
             .Where(path => Path.GetExtension(path) is ".md" or ".yaml")
+            .Where(path => !path.StartsWith(situations, StringComparison.Ordinal))
             .Select(File.ReadAllText));
 
         Repository.AssertNone(

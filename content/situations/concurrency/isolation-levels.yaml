@@ -13,13 +13,13 @@ takes:
       withdrawals can run at the same time, one on each account.
     ask: Without adding locks, which isolation level do you need, what does it cost, and why?
     options:
-      - text: Serializable, and I rerun an aborted withdrawal from its first read.
-      - text: Repeatable Read, and I rerun an aborted withdrawal from its first read.
+      - text: Serializable, and an aborted withdrawal starts over from its first read.
+      - text: Repeatable Read, and I rerun the whole transaction after a conflict.
         reply: >-
           Each snapshot shows enough money, and the two write different rows, so neither is aborted. That's write skew.
       - text: Read Committed, at no extra cost, since each withdrawal is a transaction.
         reply: A transaction doesn't make them take turns. Both can pass the check before either one commits.
-      - text: Serializable, and I rerun only the UPDATE of an aborted withdrawal.
+      - text: Serializable, and I rerun only the UPDATE after a conflict.
         reply: That UPDATE rests on a check that's out of date. Run it alone, and it overdraws the account.
     lesson: >-
       The anomaly is write skew, and in PostgreSQL, Serializable is the only level that prevents it. It aborts one

@@ -52,7 +52,7 @@ takes:
           PostgreSQL, Repeatable Read: isolation=repeatable-read
           MySQL, Repeatable Read: isolation=mysql-repeatable-read
       require:
-        - need: No credit is lost.
+        - need: Each credit is added, or aborted and retried.
           always: value_is_acknowledged
           headline: Both credits are saved, and the balance has only one.
           reply: >-

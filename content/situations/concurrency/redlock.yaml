@@ -44,6 +44,7 @@ takes:
       if it remembers the lock, or stays out until the lock has expired.
     harder:
       scenario: lease-and-fence?pause-start=2&pause=60
+      slots: { item: price list }
       situation: >-
         The lock now guards a price list, and old prices must never overwrite new ones. An update takes about two
         seconds, but a worker's VM can freeze for any length of time. You can change the lock and the storage.

@@ -11,14 +11,14 @@ takes:
       of them owns each month's billing run, and a run must never have two owners, even if servers crash and restart.
     ask: Where do you use consensus, what must it guarantee, and why?
     options:
-      - text: "For the owner only: all agree on one candidate, and that's final."
+      - text: "Just for billing: the servers agree on a single owner, and that's final."
       - text: "For the owner and the views: all agree on each value, and that's final."
         reply: Each view would wait for a majority, and gain nothing. Counts add up in any order.
       - text: "For the owner only: all agree on one candidate, until a server restarts."
         reply: >-
           If a restart can undo the decision, the old owner and a new one can both bill. A decision has to survive
           crashes.
-      - text: "For neither: the lowest-numbered server that seems to be up is the owner."
+      - text: "For neither: the owner is the lowest-numbered server that seems to be up."
         reply: Servers can disagree about who's up. Then two of them each think that they own the run.
     lesson: >-
       Consensus picks one proposed value, and never changes it. Each decision needs a majority, so you save it for facts

@@ -30,8 +30,8 @@ takes:
       nodes remember which IDs they've applied.
     ask: What can each client count on, what should B's client do, and why?
     options:
-      - text: A is safe. B is unknown, so its client retries with the same ID.
-      - text: A is safe. B has failed, so its client sends it again with a new ID.
+      - text: A is safe. B's fate is unknown, so its client resends it under the same ID.
+      - text: A is safe. B has failed, so its client retries with a new ID.
         reply: >-
           No response doesn't mean that it failed. B may have reached the new leader, and a new ID would pay it twice.
       - text: A and B are both unknown, so each client retries with the same ID.

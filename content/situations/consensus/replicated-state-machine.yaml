@@ -13,12 +13,12 @@ takes:
       balances differ.
     ask: What do you change, and why?
     options:
-      - text: Have the leader put the time into the command, and use only that.
-      - text: Keep the clocks tightly in sync, so that all nodes read the same time.
+      - text: Have the leader put a timestamp in the command, and check expiry against it.
+      - text: Keep the clocks tightly in sync, so that every node reads the same time.
         reply: >-
           Nodes apply an entry at different moments, and a replay can come days later. Even perfect clocks then give
           different answers.
-      - text: Have every node apply the command before the leader confirms it.
+      - text: Have every node apply the command at the same time, before it's confirmed.
         reply: Each still reads its own clock, and a replay reads it again, much later.
       - text: Compare the logs after each restart, and copy any entries that differ.
         reply: The logs are already identical. It's the same command that has different effects.

@@ -72,6 +72,7 @@ takes:
   - id: shared-playlist
     scenario: multi-leader
     slots: { region-a: West, region-b: East, value-a: Jolene, value-b: Yesterday }
+    names: { Client A: Mia, Client B: Leo }
     situation: >-
       Mia and Leo share a playlist, which is stored in two regions. Each region saves a change on its own, and then
       sends its whole list to the other one. No message is lost, and no song is ever removed. Now and then, they each

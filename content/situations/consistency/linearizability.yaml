@@ -64,6 +64,7 @@ takes:
   - id: door-badges
     scenario: stale-leader?write-at=0&clock-rate=0
     slots: { item: badge, old-value: valid, new-value: revoked }
+    names: { Reader: Door, Writer: Admin }
     situation: >-
       Doors check badges at the leader of a three-node Raft cluster. The leader can be cut off from the other two while
       doors still reach it. After an election timeout, those two elect a new leader, and take writes. The nodes run on

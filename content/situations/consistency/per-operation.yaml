@@ -110,6 +110,7 @@ takes:
     harder:
       scenario: partition?n=5&a=3&b=2&keys=1
       slots: { item: account, key: balance, side-a: East, side-b: West }
+      names: { "1": $20, "4": $5, old: $50 }
       situation: >-
         You now run three nodes in East, and two in West, and the link between them fails. Customers in West would
         rather see an outdated chart than an error.

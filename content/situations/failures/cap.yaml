@@ -70,6 +70,7 @@ takes:
   - id: cart-during-a-partition
     scenario: partition?n=5&a=3&b=2
     slots: { item: record, side-a: Phone, side-b: Laptop }
+    names: { x = 1: tea, x = 4: jam, k1 = 1: tea, k4 = 4: jam, "1": tea, "4": jam, old: empty }
     situation: >-
       Carts are on five nodes, and the network splits them three to two. A customer's phone reaches one side and her
       laptop the other, and she adds items on both. An error loses the sale, but she won't mind if an item shows up late
@@ -102,6 +103,7 @@ takes:
     harder:
       scenario: partition?n=4&a=2&b=2&keys=1
       slots: { item: gift card, key: balance, side-a: East, side-b: West }
+      names: { "1": $20, "3": $5, old: $50 }
       situation: >-
         Now it's a gift card's balance, on two nodes in East and two in West. West gets cut off from everything else.
         You can add a witness, a vote with no data, at a third site that East still reaches.

@@ -61,6 +61,7 @@ takes:
   - id: four-servers-drop-out
     scenario: retry-storm?load=80&attempts=3
     slots: { client: client, service: pool }
+    names: { Slowdown: Bad deploy }
     situation: >-
       Five servers share 80 requests a second, and each can handle 20. A bad deploy takes four of them out for ten
       seconds. An overloaded server that queues everything answers nothing in time, and rejecting a call costs it almost

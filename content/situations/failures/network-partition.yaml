@@ -69,6 +69,7 @@ takes:
   - id: three-islands
     scenario: partition?keys=1&duration=60
     slots: { item: order, key: order, side-a: Main, side-b: Second, side-c: Third }
+    names: { "1": paid, "2": void, "3": void, "4": void, "5": held, "6": held, old: open }
     situation: >-
       Your order database runs in three data centers, and the main one has most of your customers. A backbone failure
       cuts all three off from each other. Every node stays up, and its local clients still reach it.

@@ -12,14 +12,14 @@ takes:
       and replace that function call with an HTTP call. Nothing else would change.
     ask: What would happen when saving an order fails, would you split, and why?
     options:
-      - text: The stock would stay reduced, with no order. I'd keep them together.
-      - text: Both changes would roll back, as they do today. I'd split them.
+      - text: Stock would stay reduced, with no order to match. I'd keep the monolith.
+      - text: The stock change would roll back, as it does today. I'd split them.
         reply: The stock service has already committed, in its own database. Your rollback doesn't reach it.
       - text: The stock would stay reduced, but I'd split them so that we can scale.
         reply: >-
           You have no scaling problem, and no second team. You'd need a saga to get back what one transaction gives you
           today.
-      - text: The stock's row would stay locked for a while. I'd keep them together.
+      - text: The stock's row would stay locked for a while, so I wouldn't split them.
         reply: Nothing stays locked. The stock service committed before it responded, and that change is final.
     lesson: >-
       A service owns its data, so no local transaction covers it and its caller. That price is worth paying for

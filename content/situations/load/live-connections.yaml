@@ -11,12 +11,12 @@ takes:
       none may be lost. The other gateways have room, but the login service handles only 5,000 reconnects a second.
     ask: How do the phones get back, and get their messages, and why?
     options:
-      - text: They reconnect after a random delay, and fetch what they missed from storage.
-      - text: They reconnect after exactly a second, and fetch what they missed from storage.
+      - text: They back off with jitter, and fetch what they missed from storage.
+      - text: They all reconnect after a second, and fetch the backlog from storage.
         reply: All 50,000 arrive together, at ten times what login can take. A fixed delay only moves the spike.
       - text: They reconnect after a random delay, and the old gateway resends from its buffer.
         reply: That buffer died with the gateway. Messages have to be stored somewhere else first.
-      - text: They reconnect after a random delay, and the new gateway pushes from then on.
+      - text: They reconnect after a random delay, and get pushes from then on.
         reply: Whatever was sent while they were away never arrives. A push is only a shortcut.
     lesson: >-
       Messages are stored before they're pushed, so any gateway can catch a phone up. Random delays spread the
@@ -29,13 +29,13 @@ takes:
     ask: How do you roll it out without losing messages, and why?
     options:
       - text: Close connections gradually. Phones reconnect, and ask for what they missed.
-      - text: Restart all gateways together. Phones reconnect, and ask for what they missed.
+      - text: Restart all gateways together. Phones reconnect, and fetch their backlog.
         reply: >-
           A million phones come back at once, and login needs over three minutes for them, even without the retries.
-      - text: Close connections gradually. Phones reconnect, and get new messages from then on.
+      - text: Restart one gateway at a time. Phones reconnect, and get new messages from then on.
         reply: >-
           A message that's sent between the close and the reconnect has no gateway to go to. The phone has to fetch it.
-      - text: Take each gateway out of rotation, and wait until its phones leave by themselves.
+      - text: Take one gateway at a time out of rotation, and wait for its phones to leave.
         reply: A WebSocket can stay open for days. Unless you close them, the deploy may never finish.
     lesson: >-
       Draining spreads the reconnects, and each phone registers with its new gateway. Messages are stored outside the

@@ -12,10 +12,10 @@ takes:
       passing a check.
     ask: About how many requests fail, what would it cost to cut that, and why?
     options:
-      - text: 6,000. Removing servers sooner risks removing healthy ones.
-      - text: 2,000. Removing servers sooner risks removing healthy ones.
+      - text: 6,000. A lower threshold risks removing healthy servers.
+      - text: 2,000. Removing servers sooner only costs a few more checks.
         reply: That's only the time until the first failed check. The server gets its share until it has failed three.
-      - text: 30,000. Removing servers sooner risks removing healthy ones.
+      - text: 30,000. Removing servers sooner risks false alarms.
         reply: That's all of your traffic for 30 seconds. The dead server gets only a fifth of it.
       - text: 6,000. Removing servers sooner only costs a few more checks.
         reply: It also costs false alarms. A brief stall or a lost packet then takes a healthy server out.

@@ -12,8 +12,8 @@ takes:
       document's edits are sometimes saved in the wrong order.
     ask: How does that happen, what do you change, and why?
     options:
-      - text: Workers overtake each other. I'd send all of a document's edits to one worker.
-      - text: Workers overtake each other. I'd have them lock the document while they save.
+      - text: Workers overtake each other. I'd assign each document to a single worker.
+      - text: Workers overtake each other. I'd have them lock the document to save an edit.
         reply: A lock makes them take turns, but doesn't say who goes first. The later edit can get the lock first.
       - text: The queue reorders the edits. I'd switch to one with stricter delivery order.
         reply: The queue already hands them out in order. Two workers can still finish in either order.
@@ -28,7 +28,7 @@ takes:
       to be applied in order, and none may be skipped. One worker can't keep up with all of them.
     ask: How do you partition and process them, and why?
     options:
-      - text: Key by package, and apply each package's updates one at a time.
+      - text: Key by package, and finish each of its updates before starting the next.
       - text: Key by package, and hand each update to any free thread in a pool.
         reply: They arrive in order, but two threads can finish in either order.
       - text: Key by package, and move a failed update to a retry queue while the rest go on.

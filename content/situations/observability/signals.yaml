@@ -11,7 +11,7 @@ takes:
       different reason each time. CPU spikes are common, and usually harmless.
     ask: What do you alert on, how do you get from there to the cause, and why?
     options:
-      - text: Alert on failed bookings, open a failed trace, and read that service's logs.
+      - text: Alert on the booking error rate, and follow a failed trace to its logs.
       - text: Alert on high CPU, open a trace from that host, and read that service's logs.
         reply: You'll be woken by harmless spikes, and sleep through failures that use no CPU.
       - text: Alert on each logged error, open its trace, and check the booking metrics.
@@ -27,14 +27,15 @@ takes:
       eight services. Each has a dashboard of its average latency, and logs with no shared ID.
     ask: What do you add to notice this and find its cause, and why?
     options:
-      - text: An alert on checkout's p99, and traces whose ID is in every log line.
-      - text: An alert on checkout's average, and traces whose ID is in every log line.
+      - text: A p99 alert, and distributed traces whose ID is in each log line.
+      - text: An alert on checkout's average, and traces that link to every service's logs.
         reply: >-
           An average blends one slow request with 49 fast ones, and hides it. Alert on the tail, which is what those
           users feel.
-      - text: An alert on checkout's p99, and more detailed logs in every service.
-        reply: Without a shared ID, you can't tell which lines belong to a slow checkout. More lines don't fix that.
-      - text: An alert on checkout's p99, and the request's ID as a label on each metric.
+      - text: An alert on checkout's average, and more detailed logs in every service.
+        reply: >-
+          An average hides one slow request in 50. And without a shared ID, you can't tell which log lines belong to it.
+      - text: A p99 alert, and the request ID as a label on every metric.
         reply: >-
           That makes a new time series for every request, and overwhelms the metrics system. Following one request is a
           trace's job.

@@ -12,12 +12,12 @@ takes:
       others.
     ask: How do you generate the IDs, and why?
     options:
-      - text: The time, an assigned worker number, and a sequence.
+      - text: A timestamp, an assigned worker number, and a sequence.
       - text: Blocks of a million numbers from one shared counter.
         reply: >-
           They're unique, but not in time order. A quiet server is still using its old block long after the others have
           moved on.
-      - text: Version 7 UUIDs, which start with a timestamp.
+      - text: Version 7 UUIDs, which start with the time in milliseconds.
         reply: They sort by time, but they take 128 bits, and you have 64.
       - text: The time in microseconds, from each server's clock.
         reply: Two servers can read the same microsecond. Something in the ID has to tell them apart.

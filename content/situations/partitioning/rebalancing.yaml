@@ -11,8 +11,8 @@ takes:
       seconds, but can't lose any. Clients cache the routing map for a minute.
     ask: What are the steps of the move, and why?
     options:
-      - text: Copy, replay the changes, have the old node refuse writes, catch up, and switch.
-      - text: Copy, have the old node refuse writes, and switch as soon as it does.
+      - text: Copy, replay the changes, block writes on the old node, apply the last few, and switch.
+      - text: Copy, block writes on the old node, and switch the map right away.
         reply: The copy is a snapshot from an hour ago. Every write since then is only on the old node.
       - text: Copy, replay the changes until caught up, stop replaying, and switch the map.
         reply: >-

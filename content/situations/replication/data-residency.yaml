@@ -13,12 +13,12 @@ takes:
       Virginia. You still have to survive the loss of Frankfurt.
     ask: What do you change, and why?
     options:
-      - text: Move the replica, backups, and logs to a second EU region.
-      - text: Move the replica and backups to a second EU region, but not the logs.
+      - text: Move everything that's in Virginia to a second region in the EU.
+      - text: Move the replica and backups to Ireland, and leave the logs in Virginia.
         reply: The logs contain names, so they're a copy of personal data, too.
-      - text: Move the replica, backups, and logs to Frankfurt, next to the database.
+      - text: Move the replica, backups, and logs to Frankfurt.
         reply: That meets the contract, but losing Frankfurt now takes every copy with it.
-      - text: Leave them in Virginia, and encrypt them with keys that stay in the EU.
+      - text: Leave the replica, backups, and logs in Virginia, encrypted with EU keys.
         reply: This contract covers the data whether it's encrypted or not. It's still stored in Virginia.
     lesson: >-
       The contract covers every copy of the personal data. So recovery has to work inside the EU, which takes a second

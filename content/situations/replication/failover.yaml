@@ -12,12 +12,12 @@ takes:
       booking, or sell a room twice.
     ask: How do you fail over, and why?
     options:
-      - text: Fence the old leader, then promote the replica with the longer log.
+      - text: Fence the old leader, then promote whichever replica is further ahead.
       - text: Promote the replica with the longer log, then tell the old leader to stop.
         reply: You can't count on reaching it. Until you do, it can keep confirming bookings through the other replica.
-      - text: Fence the old leader, then promote whichever replica is less busy.
+      - text: Fence the old leader, then promote the replica with the lighter load.
         reply: Each commit waited for only one replica. The one that you picked may lack confirmed bookings.
-      - text: Wait a minute to be sure it's dead, then promote the longer log.
+      - text: Wait a minute to be sure it's dead, then promote the replica with the longer log.
         reply: No timeout tells a dead leader from an unreachable one. It may still be taking bookings.
     lesson: >-
       Silence doesn't mean that the old leader has stopped, so you fence it first. After that, the longer of the two
@@ -29,12 +29,12 @@ takes:
       payments, and only one leader at a time.
     ask: What do you have to add to keep those promises, and why?
     options:
-      - text: Commits that wait for a replica, and fencing of the old leader.
+      - text: Commits that wait for a replica, and a way to shut out the old leader.
       - text: Only fencing of the old leader, since we promote the longer log.
         reply: >-
           The longer log has only what reached it. The leader confirmed its last payments without waiting for either
           replica.
-      - text: Only commits that wait for a replica, since DNS moves the clients.
+      - text: Only commits that wait for a replica, since DNS moves clients off the old leader.
         reply: >-
           Clients cache addresses, and keep connections open. The old leader may still be running, and confirm payments
           through the other replica.

@@ -40,6 +40,7 @@ takes:
       both regions end up with both.
     harder:
       slots: { value-a: Ana, value-b: Ben }
+      names: { Client A: Ana, Client B: Ben }
       situation: >-
         A list now has one shopper, so that two people don't both drive to the store. Anyone can take over, but has to
         be told whom they replaced. That's rare, and may take up to 200 ms.

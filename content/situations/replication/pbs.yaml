@@ -13,14 +13,14 @@ takes:
       it yet.
     ask: What are the odds of a stale read, now and later, and why?
     options:
-      - text: One in three now, and lower as time passes.
-      - text: Two in three now, and lower as time passes.
+      - text: One in three at first, and lower as time passes.
+      - text: Two in three now, and zero once the write spreads.
         reply: >-
           That's the figure when only one replica has the write. Here, two have it, so a read misses it only on the
           third.
-      - text: One in three now, and the same as time passes.
+      - text: One in three now, and the same from then on.
         reply: That's only the worst moment. The write keeps spreading after it's confirmed.
-      - text: Zero from now on, since a majority has it.
+      - text: Zero now and from then on, since a majority has the write.
         reply: Two copies don't help a read that asks the third replica. W + R is 3, which isn't more than N.
     lesson: >-
       A read is stale only if it asks the one replica that lacks the write. Once the write gets there, no read misses

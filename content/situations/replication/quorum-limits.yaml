@@ -67,6 +67,7 @@ takes:
   - id: bid-that-timed-out
     scenario: quorum-inversion?n=4&w=3
     slots: { item: bid }
+    names: { Writer: Bidder, Reader: Viewer }
     situation: >-
       An auction's top bid lives on four replicas, and a write waits for three. A write can also stall or time out after
       reaching fewer, and nothing rolls it back. Each viewer asks any R replicas, and shows the newest answer. With

@@ -12,7 +12,7 @@ takes:
       order. Orders also have to keep working while either replica reboots.
     ask: When do you confirm an order, which replica do you promote, and why?
     options:
-      - text: Once one replica has it. I promote the one with the longer log.
+      - text: When either replica has it. I promote the one with the longer log.
       - text: Once one replica has it. I promote whichever answers first.
         reply: The replica that you didn't wait for may lack the last orders. Promote that one, and they're gone.
       - text: Once both replicas have it. I promote whichever answers first.

@@ -31,14 +31,14 @@ takes:
       backups, since there will be six copies.
     ask: What will the new replicas do for you, what won't they, what's the catch, and why?
     options:
-      - text: They'll take more reads, which can be stale, but not more writes. We still need backups.
-      - text: They'll take more writes, and more reads, which can be stale. We still need backups.
+      - text: Only read capacity grows, and those reads can be stale. We still need backups.
+      - text: They'll take more reads and writes, but reads can be stale. We still need backups.
         reply: >-
           Every write still goes through the leader, and each replica applies all of them. More copies don't divide that
           work.
       - text: They'll take more reads, which can be stale, but not more writes. They replace backups.
         reply: Six copies survive a dead disk. A bad DELETE reaches all six within a second.
-      - text: They'll take more reads, which are always current, but not more writes. We still need backups.
+      - text: They'll take more reads, always current, but not more writes. Backups stay.
         reply: The leader doesn't wait for asynchronous replicas. A read from one can miss the last second of writes.
     lesson: >-
       Replicas survive dead machines and share the reads, which can be stale. Each applies every write, so they add no

@@ -12,8 +12,8 @@ takes:
       hour, 2,000 a second will arrive, and you can't add servers. Callers give up after two seconds.
     ask: How do you get the most requests answered in time, and why?
     options:
-      - text: Queue about a second of work, and reject the rest immediately.
-      - text: Queue about a minute of work, and reject the rest immediately.
+      - text: Cap the queue at about a second of work, and reject the rest.
+      - text: Queue a minute's worth of requests, and reject any beyond that.
         reply: That queue fills up, and then everyone in it waits a minute. You answer only callers who have left.
       - text: Queue every request, so that none of them has to be rejected.
         reply: The queue grows by 1,000 a second. Within seconds, every request waits longer than its caller does.

@@ -16,8 +16,10 @@ takes:
         reply: You only stopped waiting. The card may have been charged, and the customer will pay again.
       - text: 250 ms, and I retry with the same key.
         reply: That's barely above the median. Many healthy calls will time out, and their retries add load.
-      - text: Ten seconds, and I retry with the same key.
-        reply: Your caller left after three. You're holding a thread for an answer that no one will get.
+      - text: Ten seconds, and I report that the charge failed.
+        reply: >-
+          Your caller left after three, so no one gets that report. It may be wrong, too: the card may have been
+          charged.
     lesson: >-
       One second is just above the normal tail, and leaves time for a retry. The outcome is unknown, so the retry
       carries the same key.
@@ -28,12 +30,12 @@ takes:
       but you can look up or cancel a booking by your order ID.
     ask: What timeout do you want, how do you handle those calls, and why?
     options:
-      - text: About 3 seconds. Mark them as unknown, and reconcile by order ID.
+      - text: About 3 seconds. Treat the outcome as unknown, and reconcile by order ID.
       - text: About 3 seconds. Mark them as failed, and send the booking again.
         reply: The request was sent, so the partner may have booked it. Without a key, you'd get two couriers.
       - text: About 3 seconds. Mark them as failed, and tell the user to retry.
         reply: You don't know that it failed. A courier may show up anyway, and the user's retry books a second one.
-      - text: Keep 60 seconds. Mark them as unknown, and reconcile by order ID.
+      - text: Keep 60 seconds. Mark them as pending, and look up the booking.
         reply: >-
           Your user left after 10 seconds, and healthy calls finish in 2. The rest of that minute only ties up your
           resources.

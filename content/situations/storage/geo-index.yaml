@@ -11,10 +11,10 @@ takes:
       square cells that are 1 km wide.
     ask: How do you find them, and why?
     options:
-      - text: Read the rider's cell and its eight neighbors, then filter by distance.
+      - text: Read the 3-by-3 block centered on the rider's cell, then filter by distance.
       - text: Read only the rider's own cell, then filter its drivers by distance.
         reply: A rider near the border has drivers a few meters away in the next cell. You'd miss them.
-      - text: Read the rider's cell and its eight neighbors, and return all of them.
+      - text: Read the rider's cell and its eight neighbors, then return all their drivers.
         reply: Those nine cells are 3 km across. Many of their drivers are too far away.
       - text: Read the rider's cell and the four that share a side, then filter by distance.
         reply: A rider near a corner is just as close to the diagonal cell. You need all eight neighbors.

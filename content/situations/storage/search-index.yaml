@@ -12,12 +12,12 @@ takes:
       Checkout needs the current price.
     ask: How do you build search, and why?
     options:
-      - text: Feed a search engine from the database's changes, and check out from the database.
-      - text: Feed a search engine from the database's changes, and check out from the engine.
+      - text: Stream the database's changes to a search engine. Checkout stays on SQL.
+      - text: Stream the database's changes to a search engine. Checkout reads the engine.
         reply: The index is a copy that lags. Checkout would sometimes charge an old price.
-      - text: Have the app write to the database and then the engine, and check out from the database.
+      - text: Have the app write to the database, then a search engine. Checkout reads the database.
         reply: A crash between the two writes leaves the index wrong, and nothing repairs it.
-      - text: Add a B-tree index on the description, and keep everything in the database.
+      - text: Add a B-tree index on the text. Search and checkout read the database.
         reply: A B-tree sorts by the start of the text. It can't find a word in the middle, or rank the matches.
     lesson: >-
       An inverted index finds and ranks listings by their words. It's a lagging copy, fed from the database's changes,

@@ -13,13 +13,13 @@ takes:
       through the table.
     ask: Which indexes do you add, at what price, and why?
     options:
-      - text: One on the tracking number, and inserts get a bit slower.
+      - text: One on the tracking number, which slows inserts down a bit.
       - text: One on the tracking number, and inserts cost the same.
         reply: The index is a second, sorted structure. Every insert has to add an entry to it.
-      - text: One on the country, and inserts get a bit slower.
+      - text: One on the country, and the report reads just a few pages.
         reply: >-
           Nearly every page has a domestic order, so the report still reads the whole table. And support still scans it.
-      - text: One on each of the two, and both queries read a few pages.
+      - text: One on each of the two, and both queries read just a few pages.
         reply: >-
           The report needs half of the rows, from nearly every page. That index slows down inserts, and saves nothing.
     lesson: >-

@@ -11,10 +11,10 @@ takes:
       at work, and know it in detail.
     ask: How do you spend the time, and why?
     options:
-      - text: Requirements and estimates, a full sketch, then the riskiest part and failures.
+      - text: Scope and numbers, a simple end-to-end sketch, then the riskiest part and failures.
       - text: Requirements and estimates, then each part in full depth, one after another.
         reply: You'll run out of time with half a design. Get every action working before you improve any.
-      - text: A full sketch right away, then the image pipeline, which I know best.
+      - text: A full sketch right away, then the image pipeline in depth, since I know it best.
         reply: >-
           Without requirements or numbers, your boxes have no reasons. And what you know best may not be what breaks.
       - text: Requirements and estimates, then a detailed sketch, with failures if time is left.

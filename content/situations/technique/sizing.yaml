@@ -16,8 +16,10 @@ takes:
         reply: Those are the averages. The system has to survive the peak, which is three times that.
       - text: 300 uploads a second and 6 Gbit/s out, so serving photos is the hard part.
         reply: That's 6 gigabytes a second. In bits, it's eight times as much.
-      - text: 30,000 uploads a second and 50 Gbit/s out, so the database is the hard part.
-        reply: 30,000 a second is the views. Ten million uploads over 100,000 seconds is 100 a second, or 300 at peak.
+      - text: 30,000 uploads a second and 6 Gbit/s out, so the database is the hard part.
+        reply: >-
+          30,000 a second is the views, and uploads peak at 300. Those views take 6 gigabytes a second, or about 50
+          Gbit/s.
     lesson: >-
       A day has about 100,000 seconds, so the peak is 300 uploads and 30,000 views a second. One database takes the
       uploads easily, and 6 GB a second of photos calls for a CDN.

@@ -76,6 +76,7 @@ takes:
   - id: loyalty-points
     scenario: dual-write
     slots: { producer: booking service, item: booking, consumer: loyalty service, effect: bonus }
+    names: { Relay: Connector, Broker: Kafka, Mark it as done: Save the position, marks: saves }
     situation: >-
       Each new booking should earn one loyalty bonus, by way of an event in Kafka. You can publish it from the booking
       service, or run a connector that reads committed bookings from the database's log, and saves its position there.
