@@ -119,7 +119,7 @@ takes:
           Records a new UUID, then calls with it: consumer=claim-then-call&id=delivery
       require:
         - need: The rerun never charges a ride twice.
-          cases: [crash=after-step-1, crash=after-step-2, crash=after-step-3]
+          cases: [crash=after-step-2, crash=after-step-1, crash=after-step-3]
           always: most_effects <= 1
           headline: The rerun charges the ride again.
           reply: >-

@@ -8,7 +8,7 @@ say: With W + R > N, every read overlaps with the last acknowledged write. With 
 takes:
   - id: privacy-settings
     scenario: quorum?n=5
-    names: { Writer: Ana, Reader: Visitor, old: public, new: private }
+    names: { Writer: Ana, Reader: Visitor }
     situation: >-
       You keep privacy settings on five replicas, with no leader. Every page view reads them, and users rarely change
       them. In a big outage, changes can wait, but pages have to load.

@@ -119,6 +119,7 @@ takes:
         payment's events have to arrive in order, and Kafka keeps the order in which it gets them.
       ask: How do you find new events?
       slots: { actor: relay, item: event }
+      names: { Broker: Kafka }
       controls:
         You run:
           One relay that polls for IDs above the last one it sent: relay=by-number

@@ -17,8 +17,8 @@ public sealed record RaceMarkup(string Board, string Tiles = "", string Script =
         Render(RaceScriptWriter.Write(view.Run), rename),
         DescribeConfirmation(view));
 
-    internal static RaceMarkup CreateReadOnly(RaceView view) =>
-        new(Render([new RaceBoardWriter(view.Board) { View = view }.Write()]));
+    internal static RaceMarkup CreateReadOnly(RaceView view, Func<string, string>? rename = null) =>
+        new(RenderWithNames(new RaceBoardWriter(view.Board) { View = view }.Write(), rename ?? (text => text)));
 
     private static string DescribeConfirmation(RaceView view)
     {

@@ -140,7 +140,7 @@ public sealed record WidgetFrame
             Formula = wording.HidesFix && race is null ? [] : [.. TextSpan.Parse(result.Formula, widget.Controls)],
             Figures = [],
             Hint = race?.Note ?? "",
-            Race = race is null ? null : RaceMarkup.CreateReadOnly(race),
+            Race = race is null ? null : RaceMarkup.CreateReadOnly(race, wording.Rename),
             Picture = JsonSerializer.SerializeToElement(picture.ToJson(wording.Rename)),
             Time = result.Time ?? picture.End,
             Taps = [],

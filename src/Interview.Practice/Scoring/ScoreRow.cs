@@ -38,6 +38,9 @@ public sealed record ScoreRow(ScoreKind Kind, string Id, DateOnly Day, DateTimeO
     /// <summary>Whether it's still running, or was stopped with questions left.</summary>
     public bool IsUnfinished { get; init; }
 
+    /// <summary>Whether it's a take that didn't pass.</summary>
+    public bool IsFailed { get; init; }
+
     /// <summary>The sitting, if it's a quiz or an exam.</summary>
     public Sitting? Sitting { get; init; }
 

@@ -1,10 +1,11 @@
+using System.Text.RegularExpressions;
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Browser;
 using Microsoft.Playwright;
 
 namespace Interview.EndToEnd.Tests.Today;
 
-public sealed class ExplainTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
+public sealed partial class ExplainTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
 {
     private const string Url = "/explain/replication/quorum";
 
@@ -40,6 +41,22 @@ public sealed class ExplainTests(Chromium chromium, AppProcess app) : BrowserTes
         await Expect(Page.Locator("h1")).ToHaveTextAsync("What would you change?");
         await Expect(Page.Locator(".take-input :checked[value='0']")).ToHaveCountAsync(2);
     }
+
+    [Fact]
+    public async Task A_waiting_card_of_a_race_shares_the_rows_of_its_board()
+    {
+        await Page.GotoAsync("/explain/concurrency/write-skew");
+        await Page.GetByText("I've answered").ClickAsync();
+        await Page.GetByLabel("Read Committed").CheckAsync();
+        await Page.GetByLabel("Every row that it counts").CheckAsync();
+
+        await Page.GetByRole(AriaRole.Button, new() { Name = "Commit" }).ClickAsync();
+
+        await Expect(Page.Locator(".race-card:has(.race-wait)")).ToHaveCSSAsync("grid-template-rows", SubgridRegex());
+    }
+
+    [GeneratedRegex("^subgrid", RegexOptions.None, Timeout.Infinite)]
+    private static partial Regex SubgridRegex();
 
     private async Task PressAt(string heading, params string[] keys)
     {

@@ -74,6 +74,7 @@ internal sealed class ScoreReader(
             Title = bank.FindTopic(take.Topic)?.Title ?? take.Topic,
             Note = TakeText.FormatVerdict(take),
             OwnAccount = take.Said is { } said ? new Score(said, take.Points) : default,
+            IsFailed = take.IsPassed == false,
             IsRetake = !take.Counts,
             IsUnfinished = !take.IsFinished,
         };

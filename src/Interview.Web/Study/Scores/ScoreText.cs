@@ -63,6 +63,11 @@ internal sealed class ScoreText(QuestionBank bank, DailyPlan day)
             yield return note;
         }
 
+        if (row.IsFailed)
+        {
+            yield return "Not passed";
+        }
+
         if (row.IsRetake)
         {
             yield return row.Kind == ScoreKind.Explain ? "Practice" : "Retake";

@@ -42,7 +42,7 @@ public sealed class ExplainTests(AppWithClock app) : PlanTest(app)
     [InlineData(4, 2, 4, "You can explain this.", "It held")]
     [InlineData(4, 2, 3, "You can explain this.", "It held")]
     [InlineData(4, 2, 2, "Your decision held, but you left out too much.", "It held")]
-    [InlineData(1, 1, 4, "Your decision didn't hold.", "It broke")]
+    [InlineData(1, 1, 4, "Your first decision didn't hold.", "It broke")]
     public async Task The_run_and_the_points_are_two_conditions(int w, int r, int points, string heading, string run)
     {
         var result = await Browser.Page(await Browser.Finish(await Decide(w, r), points));
@@ -61,7 +61,8 @@ public sealed class ExplainTests(AppWithClock app) : PlanTest(app)
         await Browser.Press(take, "next");
 
         Assert.EndsWith("Harder", (await Browser.Page(take)).Read(".step-kicker"), StringComparison.Ordinal);
-        Assert.Equal("Your decision didn't hold.", (await Browser.Page(await Browser.Finish(take, 4))).Read("h1"));
+        var result = await Browser.Page(await Browser.Finish(take, points: 4));
+        Assert.Equal("Your first decision didn't hold.", result.Read("h1"));
     }
 
     [Fact]
@@ -128,7 +129,8 @@ public sealed class ExplainTests(AppWithClock app) : PlanTest(app)
         Assert.False(await IsShaky());
         var rows = (await Browser.Page("/progress")).QuerySelectorAll(".score-row");
         Assert.Equal(["It held", "It held", "It broke"], rows.Select(row => row.Read(".figure")));
-        Assert.Equal(["Quorums", "Quorums · Practice", "Quorums"], rows.Select(row => row.Read("small")));
+        Assert.Equal(
+            ["Quorums", "Quorums · Practice", "Quorums · Not passed"], rows.Select(row => row.Read("small")));
     }
 
     [Fact]
