@@ -17,20 +17,24 @@ takes:
       After a conflict: { Send the save again: resend=blind, Read again and redo it: resend=re-read }
       Retries: { 0: retries=0, 3: retries=3, 4: retries=4, 5: retries=5, 10: retries=10, Unlimited: retries=unlimited }
     require:
-      - need: All five services' changes are saved.
-        cases: [writers=5]
+      - need: With up to five services, every change is saved.
+        cases: [writers=3, writers=5]
         always: all_stored
-        headline: Only {successes} of the 5 changes {if(successes = 1, 'is', 'are')} saved.
+        headline: |-
+          Only {successes} of {writers} changes {if(successes = 1, 'is', 'are')} saved.
+          {if(writers = 3, 'Three services collide here.', 'The picture shows only the first four, which succeed.')}
         reply: >-
-          {if(resend = 'blind', 'One service won, and the other four still have the version that it replaced. Without a
+          {if(resend = 'blind', 'One service won, and the others still have the version that it replaced. Without a
           fresh read, no number of retries can succeed.', '')}{if(resend != 'blind' and successes = 1, 'They all read
-          the same version, one won, and the other four gave up. A version check detects a conflict, but only a retry
+          the same version, one won, and the others gave up. A version check detects a conflict, but only a retry
           saves the change.', '')}{if(successes > 1, 'Each round has just one winner. After the first attempt and three
           retries, four services have saved, and the fifth gives up.', '')}
       - need: During an import, no request runs over 700 ms.
         cases: [writers=20]
         always: time <= 700
-        headline: With 20 writers, the last attempt ends after {time} ms.
+        headline: |-
+          With 20 writers, the last attempt ends after {time} ms.
+          The picture shows only the first four.
         reply: >-
           That's fine for five, but with 20 writers, each round still has just one winner. The others keep redoing their
           work, for up to {time} ms.
@@ -45,18 +49,22 @@ takes:
         Retries:
           { 4: retries=4, 5: retries=5, 7: retries=7, 8: retries=8, 10: retries=10, Unlimited: retries=unlimited }
       require:
-        - need: All eight services' changes are saved.
-          cases: [writers=8]
+        - need: With up to eight services, every change is saved.
+          cases: [writers=3, writers=8]
           always: all_stored
-          headline: Only {successes} of the 8 changes {if(successes = 1, 'is', 'are')} saved.
+          headline: |-
+            Only {successes} of {writers} changes {if(successes = 1, 'is', 'are')} saved.
+            {if(writers = 3, 'Three services collide here.', 'The picture shows only the first four, which succeed.')}
           reply: >-
-            {if(resend = 'blind', 'One service won, and the other seven keep sending the version that it replaced.',
+            {if(resend = 'blind', 'One service won, and the others keep sending the version that it replaced.',
             'Each round still has one winner, and your retries run out before everyone has had a turn.')} That leaves
-            {failed} of the 8 changes unsaved.
+            {failed} of the {writers} changes unsaved.
         - need: During an import, no request runs over 1,000 ms.
           cases: [writers=20]
           always: time <= 1000
-          headline: With 20 writers, the last attempt ends after {time} ms.
+          headline: |-
+            With 20 writers, the last attempt ends after {time} ms.
+            The picture shows only the first four.
           reply: During the import, the unluckiest writers make {rounds} attempts, counting the first. That's {time} ms.
       lesson: >-
         Eight writers can need seven retries, and 36 attempts for eight changes. Jitter makes that rarer, but a row this
@@ -87,7 +95,9 @@ takes:
       - need: The 50 jobs of a sale make at most 220 attempts.
         cases: [writers=50]
         always: attempts <= 220
-        headline: 50 jobs make {attempts} attempts to save {successes} changes.
+        headline: |-
+          50 jobs make {attempts} attempts to save {successes} changes.
+          The picture shows only the first four jobs.
         reply: >-
           No one waits for a lock, but that doesn't make it scale. Each round has one winner, and everyone else tries
           again, so the sale costs {attempts} attempts.

@@ -121,13 +121,13 @@ takes:
           Refuses payments, but shows charts: policy=local-reads
           Refuses both: policy=majority
       require:
-        - need: The same money is never spent on both sides.
+        - need: The same money is never spent on both sides, but a read may be out of date.
           always: conflicts = 0
           headline: Both sides change the same balance.
           reply: >-
             East and West each approved a payment from the same balance. Staying available suits the chart, but a
             payment has a rule to keep.
-        - need: West still shows a chart, even an outdated one.
+        - need: West still shows a chart.
           always: stale_reads >= 1
           headline: West answers nothing.
           reply: >-

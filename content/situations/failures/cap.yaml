@@ -51,7 +51,7 @@ takes:
         none.
       ask: What do you choose now?
       require:
-        - need: No seat is sold twice.
+        - need: No seat is sold twice, but a seat map may be out of date.
           always: conflicts = 0
           headline: East and West both sell the same seat.
           reply: West only asked to browse. You let it sell, too, and two customers have the same seat.

@@ -82,7 +82,7 @@ takes:
           backoff or not', '')}. Now {offered} calls a second overwhelm all five servers, too.
       - need: The last server keeps answering in the meantime.
         always: total_successes > 50 * load
-        headline: For ten seconds, the last server answers nothing in time.
+        headline: The pool recovers, but no request succeeded during the bad deploy.
         reply: >-
           The load of four servers moved to one that had no room for it. It could have served 20 a second, but it queued
           all of them, so a partial outage became a total one.

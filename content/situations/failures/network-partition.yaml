@@ -111,11 +111,11 @@ takes:
           Serves reads, and refuses writes: policy=local-reads
           Serves reads and writes: policy=accept
       require:
-        - need: No order is changed in two places.
+        - need: No order is changed in two places, but a read may be out of date.
           always: conflicts = 0
           headline: All three groups change the same order.
           reply: They only asked to read. Now three groups have confirmed different changes, and you have to merge them.
-        - need: Everyone can see an order, even an outdated one.
+        - need: Everyone can see an order.
           always: stale_reads >= 1
           headline: The small data centers answer nothing.
           reply: Those nodes have a copy that their customers would accept, and they return errors instead.

@@ -68,7 +68,7 @@ takes:
       Read quorum (R): { 1: r=1, 2: r=2, 3: r=3 }
       Quorum: { Strict: sloppy=off, Sloppy: sloppy=on }
     require:
-      - need: Adding to a cart works with two replicas down.
+      - need: Adding to a cart works with two replicas down. A stale read is fine.
         cases: [down=2]
         always: works = 'both' or works = 'writes only'
         headline: With two replicas down, no item can be added.
@@ -78,10 +78,12 @@ takes:
       - need: Viewing a cart works with two replicas down.
         cases: [down=2]
         always: works = 'both'
-        headline: With two replicas down, the cart doesn't load.
+        headline: >-
+          {if(r = 2, 'The cart loads only after a replica comes back, and it can still be stale.', 'With two replicas
+          down, the cart fails to load.')}
         reply: >-
-          The item is saved, but your read waits for {r} replicas, and only one is up. You show an error where a stale
-          cart would have been fine.
+          The item is saved, but your read waits for {r} replicas, so it fails for as long as only one is up. You show
+          an error where a stale cart would have been fine.
       - need: A saved item survives the loss of any one node.
         cases: [holders-down=1]
         always: miss_now < 1

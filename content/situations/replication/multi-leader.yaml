@@ -7,10 +7,12 @@ say: Writes are local and fast, but they conflict if two regions change the same
 takes:
   - id: shared-list
     scenario: multi-leader?rate=1
+    slots: { value-a: Ana's list, value-b: Ben's list }
+    names: { Client A: Ana, Client B: Ben }
     situation: >-
-      A shared shopping list is stored as one record, with a leader in West and one in East. Two people, one in each
-      region, sometimes add an item at the same moment. Changes take 80 ms to cross, or 30 ms on a dedicated link that
-      you can afford.
+      A shared shopping list is stored as one record, with a leader in West and one in East. Ana in West and Ben in
+      East sometimes add an item at the same moment. Changes take 80 ms to cross, or 30 ms on a dedicated link that you
+      can afford.
     ask: How do you handle those writes, and why?
     controls:
       When both regions write:
@@ -24,7 +26,8 @@ takes:
     require:
       - need: No saved item vanishes.
         always: no_silent_loss
-        headline: Both see "saved", and {if(west = east, 'the eggs are gone', 'each region loses its own item')}.
+        headline: >-
+          Both see "saved", and {if(west = east, 'the item that Ana added is gone', 'each region loses its own item')}.
         reply: >-
           Each leader confirmed its write before it heard of the other. {if(west = east, 'Last write wins makes the
           regions agree by throwing one list away.', 'Then each applied the other list over its own, so the regions even
@@ -33,8 +36,8 @@ takes:
         always: wait = 0
         headline: A write from East waits {wait} ms for West.
         reply: >-
-          Nothing conflicts, but every write from East now takes a {wait} ms round trip, and fails if the link does.
-          That's a single leader for this list.
+          West takes the writes in order, so Ben's list can build on Ana's. But every write from East now takes a
+          {wait} ms round trip, and fails if the link does. That's a single leader for this list.
     lesson: >-
       If both regions confirm writes on their own, conflicts will happen at any delay. Added items can be merged, so
       both regions end up with both.

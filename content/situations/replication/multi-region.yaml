@@ -82,8 +82,7 @@ takes:
         Dublin: promoted=other
     require:
       - need: Every confirmed order outlives Virginia.
-        cases: [promoted=acknowledging]
-        always: lost = 0
+        always: copies > 1
         headline: '{lost} confirmed orders were only in Virginia.'
         reply: >-
           Virginia went dark with its last 2 seconds, or {lost} confirmed orders. Having a copy in another region
@@ -114,8 +113,7 @@ takes:
           Ohio, which is closer: promoted=other
       require:
         - need: Every confirmed order outlives Virginia.
-          cases: [promoted=acknowledging]
-          always: lost = 0
+          always: copies > 1
           headline: '{lost} confirmed orders were only in Virginia.'
           reply: >-
             Nothing stalls now, but both standbys were 2 seconds behind. Neither has the last {lost} confirmed orders.
