@@ -105,6 +105,14 @@ const failing = new MutationObserver(async () => {
 });
 failing.observe(failure, { attributeFilter: ["style"] });
 
+// If its first long poll is refused, the framework's script throws, and then waits forever without showing an error.
+window.addEventListener("unhandledrejection", (event) => {
+  if (needsCircuit && !hasBeenLive && event.reason?.message?.includes("Status code '429'")) {
+    event.preventDefault();
+    failure.style.display = "block";
+  }
+});
+
 // A form of a live page has no address: its events go through the circuit. While that is lost, the browser would send the
 // form itself, and leave the page for an error.
 document.addEventListener("submit", (event) => {

@@ -96,7 +96,7 @@ public sealed partial class Visitor
     }
 
     [GeneratedRegex(
-        "net::ERR_|status of (400|429|503)|No interop methods|WebSocket|[Cc]onnection|"
+        "net::ERR_|(status of|response code:) (400|429|503)|No interop methods|WebSocket|[Cc]onnection|"
             + "Failed to (fetch|start the circuit)|during negotiation",
         RegexOptions.ExplicitCapture,
         Timeout.Infinite)]
