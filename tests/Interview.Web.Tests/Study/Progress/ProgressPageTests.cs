@@ -39,6 +39,9 @@ public sealed class ProgressPageTests(AppWithClock app) : PlanTest(app)
     public async Task Shaky_topics_come_first_and_practicing_them_asks_one_question_from_each()
     {
         var student = await Start(10);
+
+        // Otherwise the exam could draw it, and a correct answer would keep its topic out of the shakiest.
+        await Browser.Answer(RetriesQuestion, ("help", "reveal"));
         await TakeExam(student, wrong: 25);
         App.Pass(1);
         await Browser.Answer(RetriesQuestion, ("help", "reveal"));
