@@ -59,7 +59,8 @@ internal sealed class RaftVotingNarrator : SnapshotsNarrator
 
     private IEnumerable<Snapshot> ShowRivals()
     {
-        var (first, second) = (Voting.Campaigns[0], Voting.Campaigns[1]);
+        var first = Voting.Campaigns[0];
+        var second = Voting.Campaigns[1];
         yield return ShowCampaign(first, $"S1 runs for term {first.Term}, and reaches S2 and S3");
         if (Voting.HasRestart)
         {
