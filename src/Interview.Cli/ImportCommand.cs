@@ -123,7 +123,7 @@ internal sealed class ImportCommand
             SheetOptions = _sheet.Parse(arguments),
         };
         var import = reader.Read(input, path);
-        if (!arguments.GetValue(_includeHeld) && import.Files.Any(file => file.Warning is not null))
+        if (!arguments.GetValue(_includeHeld) && import.Files.Any(file => !file.Doubts.IsEmpty))
         {
             console.Error.WriteLine("Fix the questions that are held back, or import them with --include-held.");
             import = import.HoldBack();

@@ -2,7 +2,7 @@ using System.IO.Compression;
 using System.Text.RegularExpressions;
 using Interview.Exchange.Anki;
 using Interview.Exchange.Csv;
-using Interview.Exchange.MarkdownLists;
+using Interview.Exchange.FreeText;
 using Interview.Exchange.Qti;
 using Interview.Exchange.Spreadsheets;
 using Interview.Exchange.Tables;
@@ -31,7 +31,7 @@ public static partial class FormatDetector
         };
 
     /// <summary>Whether the bytes are a zip archive that has a file of this name in any folder.</summary>
-    public static bool ContainsEntry(byte[] bytes, string name)
+    internal static bool ContainsEntry(byte[] bytes, string name)
     {
         try
         {
@@ -84,28 +84,14 @@ public static partial class FormatDetector
             return "csv";
         }
 
-        if (MarkdownOnlyRegex().Count(text) > GiftRegex().Count(text) && !MostLinesHaveTabs(text))
-        {
-            return "markdown";
-        }
-
-        if (AikenRegex().Count(text) > GiftRegex().Count(text))
-        {
-            // A numbered list can mix choices with written questions, which Aiken doesn't have.
-            return NumberedQuestionRegex().Count(text) > AikenRegex().Count(text) ? "markdown" : "aiken";
-        }
-
-        if (MostLinesHaveTabs(text) && !IsMostlyGift(text))
-        {
-            return "csv";
-        }
-
-        if (GiftRegex().IsMatch(text))
+        var hasTabs = MostLinesHaveTabs(text);
+        var listCount = ListRegex().Count(text);
+        if (GiftRegex().Count(text) > listCount && (!hasTabs || IsMostlyGift(text)))
         {
             return "gift";
         }
 
-        return MarkdownList.Detect(text, new ImportCollector()) is null ? "csv" : "markdown";
+        return (hasTabs && listCount == 0) || !FreeTextReader.Recognizes(text) ? "csv" : "markdown";
     }
 
     private static bool IsMostlyGift(string text) => GiftRegex().Count(text) * 2 > text.AsSpan().Count('\n');
@@ -126,17 +112,12 @@ public static partial class FormatDetector
     [GeneratedRegex(@"\A\s*<(\?xml|quiz|questestinterop|assessmentItem|qti-)", Options)]
     private static partial Regex XmlRegex();
 
-    [GeneratedRegex(@"^(#{2,6} |```|<details|[ \t]*[-*] \[[ xX]\])", Options)]
-    private static partial Regex MarkdownOnlyRegex();
+    /// <summary>Matches a line that only a typed list has: a heading, a fence, a fold, an option, or a key.</summary>
+    [GeneratedRegex(@"^(#{2,6} |```|<details|[ \t]*([-*] \[[ xX]\]|\*?[A-Da-d][.)]\s|(?i:answer) ?:))", Options)]
+    private static partial Regex ListRegex();
 
     [GeneratedRegex(@"\{\s*([=~#]|(T|F|TRUE|FALSE)\s*[#}])|^::.*::|[.?]\s*\{\}", Options)]
     private static partial Regex GiftRegex();
-
-    [GeneratedRegex(@"^[ \t]*[B-Zb-z][.)].*\n\s*(?i:answer)\s*[:：]", Options)]
-    private static partial Regex AikenRegex();
-
-    [GeneratedRegex(@"^[0-9]+[.)] (.*\?|(Explain|Describe|Design|Compare) |(?i:true( or |/)false|t/f))", Options)]
-    private static partial Regex NumberedQuestionRegex();
 
     [GeneratedRegex(@"\{\{c[0-9]+::|<br ?/?>|</(b|i|div|span)>|<img |&nbsp;", Options)]
     private static partial Regex AnkiMarkupRegex();

@@ -21,6 +21,9 @@ public sealed record Import(ImmutableArray<ImportedFile> Files, ImmutableArray<N
     /// <summary>How the columns were read, if the file is a table with one row per question.</summary>
     public SheetLayout? Layout { get; init; }
 
+    /// <summary>The text of <see cref="MarkdownFolder.SetFileName"/>, if the file is a question set's folder.</summary>
+    public string? SetText { get; init; }
+
     /// <summary>The text that no question has, in file order.</summary>
     public ImmutableArray<UnusedText> Unused { get; init; } = [];
 
@@ -36,18 +39,20 @@ public sealed record Import(ImmutableArray<ImportedFile> Files, ImmutableArray<N
         return this with { Files = [.. Files.Select(file => file.WithId($"{module}/{matcher.GetName(file)}"))] };
     }
 
-    /// <summary>Returns a copy that has a note in place of each question with a warning.</summary>
+    /// <summary>Returns a copy that has a note in place of each question that's in doubt.</summary>
     public Import HoldBack()
     {
-        var notes = Files.Where(file => file.Warning is not null)
-            .Select(file => new Note(file.Line, $"{file.Name}.md was held back. {file.Warning!.Message}"))
+        var notes = Files.SelectMany(
+            file => file.Doubts,
+            (file, doubt) =>
+                new Note(Math.Max(file.Line, doubt.Line), $"{file.Name}.md was held back. {doubt.Message}"))
             .ToList();
         if (notes.Count == 0)
         {
             return this;
         }
 
-        var kept = Files.RemoveAll(file => file.Warning is not null);
+        var kept = Files.RemoveAll(file => !file.Doubts.IsEmpty);
         var shown = kept.SelectMany(file => PictureLinks.FindAll(file.Text)).Select(address => address.Split('/')[^1]);
         return this with
         {

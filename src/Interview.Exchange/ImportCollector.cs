@@ -27,6 +27,9 @@ internal sealed class ImportCollector(
     /// <summary>The column layout, if the file is a table with one row per question.</summary>
     public SheetLayout? Layout { get; set; }
 
+    /// <summary>The text of a question set's own file, if there is one.</summary>
+    public string? SetText { get; set; }
+
     /// <summary>The number of questions read so far.</summary>
     public int Count { get; private set; }
 

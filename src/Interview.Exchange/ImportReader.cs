@@ -1,3 +1,4 @@
+using Interview.Exchange.Fixing;
 using Interview.Exchange.Items;
 using Interview.Exchange.Limits;
 using Interview.Exchange.OwnMarkdown;
@@ -9,8 +10,6 @@ namespace Interview.Exchange;
 /// <summary>Reads one file of questions, for the command and for the import pages.</summary>
 public sealed class ImportReader(string module, ImportDefaults defaults, IProgress<int>? progress = null)
 {
-    private const int MaxRubricPoints = 8;
-
     private readonly FileNames _names = new();
     private readonly List<ImportedFile> _files = [];
     private readonly HashSet<string> _identified = [with(StringComparer.Ordinal)];
@@ -19,6 +18,9 @@ public sealed class ImportReader(string module, ImportDefaults defaults, IProgre
     public string? Format { get; init; }
 
     public SheetOptions SheetOptions { get; init; } = new();
+
+    /// <summary>Whether to keep what a preview needs to correct the questions, which takes more memory.</summary>
+    public bool IsForPreview { get; init; }
 
     public Import Read(Stream input, string fileName)
     {
@@ -38,6 +40,7 @@ public sealed class ImportReader(string module, ImportDefaults defaults, IProgre
                 Pictures = collector.Album.GetPictures(_files.SelectMany(file => PictureLinks.FindAll(file.Text))),
                 Identified = _identified,
                 Layout = collector.Layout,
+                SetText = collector.SetText,
                 Unused = [.. collector.Unused],
                 ColumnParts = collector.ColumnParts,
             };
@@ -59,32 +62,18 @@ public sealed class ImportReader(string module, ImportDefaults defaults, IProgre
             ?? new Note(1, $"No question in the format {format.Family} was found in this file.");
     }
 
-    /// <summary>A rubric of one line, such as "retries, backoff, jitter", may be a list of points.</summary>
-    private static Item? SplitRubric(Item item)
-    {
-        var rubric = Sections.Split(item.Explanation).GetValueOrDefault(Sections.Rubric);
-        if (item.Kind != ItemKind.Open || rubric is not ['*', ' ', .. var point] || point.AsSpan().ContainsAny("\n(`*"))
-        {
-            return null;
-        }
-
-        var points = point.Split([", and ", ", ", "; "], StringSplitOptions.TrimEntries);
-        return points.Length is > 1 and <= MaxRubricPoints
-            ? item with { Explanation = Sections.Set(item.Explanation, Sections.Rubric, Sections.List(points)) }
-            : null;
-    }
-
     private string Add(Item item)
     {
         var name = _names.Next(item);
         var id = $"{module}/{name}";
         var text = item.File is { } file ? MarkdownFormat.Rename(file, id) : BankText.Write(item, id, defaults);
-        var warning = new PromptCheck(item, corrected => BankText.Write(corrected, id, defaults)).FindWarning();
+        item = PromptCheck.AddDoubt(item);
         _files.Add(new ImportedFile(name, text)
         {
             Line = item.Line,
-            Warning = warning,
-            WithSplitRubric = SplitRubric(item) is { } split ? BankText.Write(split, id, defaults) : null,
+            PathInSet = item.PathInSet,
+            Doubts = item.Doubts,
+            Fixable = IsForPreview && item.File is null ? new FixableQuestion(item, defaults) : null,
         });
         if (FileNames.IsIdentified(item, module, name))
         {

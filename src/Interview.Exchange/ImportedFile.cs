@@ -1,7 +1,8 @@
+using System.Collections.Immutable;
 using System.Text;
+using Interview.Exchange.Fixing;
 using Interview.Exchange.Items;
 using Interview.Exchange.OwnMarkdown;
-using Interview.Exchange.Prompts;
 using Interview.Questions;
 
 namespace Interview.Exchange;
@@ -24,11 +25,16 @@ public sealed record ImportedFile(string Name, string Text)
     /// <summary>The line or row of the imported file where the question starts.</summary>
     public int Line { get; init; } = 1;
 
-    /// <summary>Why the question should be held back, or null.</summary>
-    public PromptWarning? Warning { get; init; }
+    /// <summary>Its file's path in a question set's folder, or null if it isn't from one.</summary>
+    public string? PathInSet { get; init; }
 
-    /// <summary>The file with its only rubric point split at the commas, or null if that makes no sense.</summary>
-    public string? WithSplitRubric { get; init; }
+    /// <summary>Why the question should be held back. It's empty if nothing is in doubt.</summary>
+    public ImmutableArray<Doubt> Doubts { get; init; } = [];
+
+    /// <summary>
+    /// The question for a preview to correct. It's null for the bank's own files, and without a preview.
+    /// </summary>
+    public FixableQuestion? Fixable { get; init; }
 
     /// <summary>Converts a family's variant to a standalone question with fixed numbers.</summary>
     /// <param name="variant">The question as it was drawn.</param>
@@ -55,7 +61,6 @@ public sealed record ImportedFile(string Name, string Text)
     internal ImportedFile Edit(Func<string, string> change) => this with
     {
         Text = change(Text),
-        Warning = Warning is { Corrected: { } corrected } ? Warning with { Corrected = change(corrected) } : Warning,
-        WithSplitRubric = WithSplitRubric is null ? null : change(WithSplitRubric),
+        Fixable = Fixable?.Edit(change),
     };
 }

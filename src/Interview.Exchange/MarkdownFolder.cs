@@ -8,6 +8,12 @@ namespace Interview.Exchange;
 /// <summary>A zip file with a folder of Markdown files, such as one that is kept in a Git repository.</summary>
 public static class MarkdownFolder
 {
+    /// <summary>The file that makes a folder a question set.</summary>
+    public const string SetFileName = "set.md";
+
+    /// <summary>The subfolder with a set's own questions.</summary>
+    public const string QuestionsFolder = "questions/";
+
     private const string Ending = ".md";
 
     /// <summary>Writes texts as a zip file; the same texts make the same file.</summary>

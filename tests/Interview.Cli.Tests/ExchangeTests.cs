@@ -75,7 +75,7 @@ public sealed class ExchangeTests : IDisposable
         var result = await Cli.Run(_folder.Path, "import", "quiz.aiken", "--to", Module);
 
         Assert.Equal(2, result.ExitCode);
-        Assert.StartsWith("quiz.aiken:6: \"And this?\" was skipped.", result.Output, StringComparison.Ordinal);
+        Assert.StartsWith("quiz.aiken:7: and-this.md was held back.", result.Output, StringComparison.Ordinal);
         Assert.Equal(3, Directory.GetFiles(Module).Length);
     }
 
@@ -88,8 +88,7 @@ public sealed class ExchangeTests : IDisposable
 
         Assert.Equal(1, result.ExitCode);
         Assert.Equal(
-            2, result.Error.Split('\n').Count(line => line.Contains("was skipped.", StringComparison.Ordinal)));
-        Assert.Contains("Unused text.", result.Error, StringComparison.Ordinal);
+            2, result.Error.Split('\n').Count(line => line.Contains("was held back. Th", StringComparison.Ordinal)));
         Assert.Contains("Nothing was written.", result.Error, StringComparison.Ordinal);
         Assert.Equal(2, Directory.GetFiles(Module).Length);
     }

@@ -1,4 +1,5 @@
 using System.Text;
+using Interview.Exchange.Fixing;
 using Interview.Exchange.Unused;
 
 namespace Interview.Exchange.Tests;
@@ -20,7 +21,7 @@ public sealed class AnswerPlacementTests
     [InlineData("How long is a commit? 2 phases", "How long is a commit?", "2 phases")]
     public void An_answer_in_its_question_s_line_is_held_back(string line, string prompt, string answer)
     {
-        var corrected = Assert.Single(Read($"1. {line}\n2. Why shard?").Files, IsHeld).Warning!.Corrected;
+        var corrected = Assert.Single(Read($"1. {line}\n2. Why shard?").Files, IsHeld).MoveAnswer();
 
         Assert.Contains($"title: {prompt}\nkind: open\n", corrected, StringComparison.Ordinal);
         Assert.Contains($"\n\n{prompt}\n\n## Model answer\n\n{answer}\n", corrected, StringComparison.Ordinal);
@@ -35,7 +36,7 @@ public sealed class AnswerPlacementTests
     [InlineData("Is POST idempotent? - False", "true-false", "false")]
     public void A_moved_number_or_truth_value_is_scored_automatically(string line, string kind, string key)
     {
-        var corrected = Assert.Single(Read($"1. {line}").Files).Warning?.Corrected?.Replace("\"", "");
+        var corrected = Assert.Single(Read($"1. {line}").Files).MoveAnswer()?.Replace("\"", "");
 
         Assert.Contains($"kind: {kind}\n", corrected, StringComparison.Ordinal);
         Assert.Contains($"answer: {key}\n", corrected, StringComparison.Ordinal);
@@ -65,14 +66,16 @@ public sealed class AnswerPlacementTests
     {
         var file = Assert.Single(Read("1. Why twice?\n   Look for: a key, a constraint, and one transaction").Files);
 
-        Assert.Null(file.Warning);
-        Assert.Contains("* a key\n* a constraint\n* one transaction\n", file.WithSplitRubric, StringComparison.Ordinal);
+        Assert.Empty(file.Doubts);
+        Assert.Contains("* a key\n* a constraint\n* one transaction\n", file.Fix(
+            new QuestionFix(FixKind.SplitRubric))[0], StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData("Answers\n1. b\n2. a")]
     [InlineData("## Answer key\n\n2) A\n1) B\n")]
     [InlineData("**Answers:**\n1 - Disk\n2 - A partition")]
+    [InlineData("## Full answer key\n\n| No | Key |\n|---|---|\n| 1 | B |\n| 2 | A |")]
     public void A_key_at_the_end_answers_each_question(string key)
     {
         var import = Read($"1. Durable?\na) RAM\nb) Disk\n\n2. Ordered?\na) A partition\nb) A topic\n\n{key}");
@@ -85,9 +88,9 @@ public sealed class AnswerPlacementTests
     }
 
     [Fact]
-    public void A_key_that_cannot_be_read_gives_its_true_reason() => Assert.Contains(
-        Read("1. Which?\na) RAM\nb) Disk\n\n2. Which?\na) Log\nb) Map\n\nAnswers\n1. b 2. a").Notes,
-        note => note.What.Contains("a key for several questions", StringComparison.Ordinal));
+    public void A_key_that_cannot_be_read_holds_its_questions() => Assert.Equal(
+        [true, true],
+        Read("1. Which?\na) RAM\nb) Disk\n\n2. Which?\na) Log\nb) Map\n\nAnswers\n1. b 2. a").Files.Select(IsHeld));
 
     [Fact]
     public void The_steps_of_a_last_answer_are_not_a_key() => Assert.Contains(
@@ -121,8 +124,9 @@ public sealed class AnswerPlacementTests
         Assert.Equal(UnusedReason.Total, Assert.Single(import.Unused).Reason);
     }
 
-    private static bool IsHeld(ImportedFile file) => file.Warning is not null;
+    private static bool IsHeld(ImportedFile file) => !file.Doubts.IsEmpty;
 
-    private static Import Read(string text) => new ImportReader("own", new ImportDefaults("none", 3))
+    private static Import Read(string text) =>
+        new ImportReader("own", new ImportDefaults("none", 3)) { IsForPreview = true }
         .Read(new MemoryStream(Encoding.UTF8.GetBytes(text)), "");
 }

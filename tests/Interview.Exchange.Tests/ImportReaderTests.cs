@@ -46,12 +46,37 @@ public sealed class ImportReaderTests
     }
 
     [Theory]
-    [InlineData("question,a,b,answer\nOne?,x,y,A\nTwo?,x,y,E", "matches no option")]
-    [InlineData("question,answer\nOne?,x\nTwo?,x, and y", "more cells than the header")]
-    [InlineData("question,a,b,answer\nOne?,x,y,A\nTwo?,x,y,", "no answer")]
-    [InlineData("question,a,b,answer\nOne?,x,y,A\nTwo?,,,B", "fewer than two")]
-    [InlineData("1. One?\nx\n2. Two\ny", "part of the answer above")]
+    [InlineData("question,a,b,answer\nOne?,x,y,A\nTwo?,x,y,E", "names no option")]
+    [InlineData("question,a,b,answer\nOne?,x,y,A\nTwo?,x,y,", "No option is marked")]
+    [InlineData("question,a,b,c,answer\nOne?,x,y,z,A\nTwo?,x,y,z,A - x and maybe C", "Only the start")]
+    [InlineData("question,a,b,answer,answer\nOne?,x,y,A,\nTwo?,x,y,A,E", "Only the start")]
     [InlineData("## One?\nx\n## Two?\n- [ ] x\n- [ ] y", "No option is marked")]
+    [InlineData("One? {=x ~y}\n\nTwo? {=acks=all ~y}", "several keys")]
+    public void A_question_without_a_sure_key_is_held_with_its_line(string text, string reason)
+    {
+        var import = Read(text).HoldBack();
+
+        Assert.Single(import.Files);
+        Assert.Equal(3, Assert.Single(import.Notes).Line);
+        Assert.Matches($"two.md was held back.*{reason}", import.Notes[0].What);
+    }
+
+    [Theory]
+    [InlineData("Question,A,B,C,Answer\nWhich?,Raft,NTP,Paxos,\"A - Raft, C - Paxos\"")]
+    [InlineData("Question,A,B,C,Answer\nWhich?,Raft,NTP,Paxos,A: Raft; C: Paxos")]
+    [InlineData("1. Which?\nA. Raft\nB. NTP\nC. Paxos\nAnswer: A\nAnswer: C")]
+    [InlineData("1. Which?\nA. Raft\nB. NTP\nC. Paxos\n<details><summary>Answer</summary>\nA, C => Both agree.")]
+    public void A_key_is_read_to_its_end(string text) =>
+        Assert.Contains("- [x] Raft\n- [ ] NTP\n- [x] Paxos\n", ReadOne(text), StringComparison.Ordinal);
+
+    [Fact]
+    public void An_equals_sign_inside_a_GIFT_option_on_its_own_line_is_text() => Assert.Contains(
+        "- [x] Set acks=all\n- [ ] Compress\n", ReadOne(
+            "Which? {\n=Set acks=all\n~Compress\n}"), StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("question,answer\nOne?,x\nTwo?,x, and y", "more cells than the header")]
+    [InlineData("question,a,b,answer\nOne?,x,y,A\nTwo?,,,B", "fewer than two")]
     public void An_unreadable_question_is_named_with_its_line(string text, string reason)
     {
         var import = Read(text);
@@ -65,6 +90,7 @@ public sealed class ImportReaderTests
     [InlineData("question,answer\n\"if x:\n  y()\",1", "if x:\\\n\u00A0\u00A0y()")]
     [InlineData("kind,text\nopen,\"if x:\n  y()\"", "if x:\\\n\u00A0\u00A0y()")]
     [InlineData("question,answer\nWhat is it?,a*b*c", @"a\*b\*c")]
+    [InlineData("1. Which runs first?\nAnswer: __init__", @"\_\_init\_\_")]
     [InlineData("## What is it?\nA List<String>", @"A List\<String>")]
     [InlineData("## What is it?\n```sh\n## Why not?\n```", "```sh\n## Why not?\n```")]
     public void Code_stays_as_written(string text, string expected) =>

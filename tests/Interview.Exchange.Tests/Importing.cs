@@ -18,8 +18,8 @@ internal static class Importing
                 text.Source.Line,
                 $"{ImportCollector.QuoteName(text.Source.Text)} wasn't imported. {text.Reason.Description}"));
         var warnings = import.Files
-            .Where(file => file.Warning is not null)
-            .Select(file => new Note(file.Line, file.Warning!.Message));
+            .Where(file => !file.Doubts.IsEmpty)
+            .Select(file => new Note(file.Line, file.Doubts[0].Message));
         return import with { Notes = [.. import.Notes, .. losses, .. warnings] };
 
         bool IsNoted(UnusedText text) => text.Note is not null

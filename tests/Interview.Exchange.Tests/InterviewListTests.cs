@@ -105,7 +105,7 @@ public sealed class InterviewListTests
     [InlineData("1,500 ms", "open numeric", "1,500 ms")]
     [InlineData("Yes", "open true-false", "True")]
     [InlineData("- Mutex\n- **Lease**\n\nIt has a TTL.", "open single-choice multiple-choice", "Lease")]
-    [InlineData("- Lease ✅\n- Mutex", "open single-choice multiple-choice", "Lease")]
+    [InlineData("Answer:\n- Lease ✅\n- Mutex", "open single-choice multiple-choice", "Lease")]
     [InlineData("3 of 5", "open", "3 of 5")]
     public void A_kind_is_offered_if_the_answer_fits_it(string answer, string kinds, string key)
     {

@@ -15,8 +15,6 @@ public sealed class LeftOutTests
     [InlineData("gift", "::First::What? {=a ~b\n\n::Second::Why? {}", "\"First\" was skipped.")]
     [InlineData("gift", "::First::How many? {#many}\n\n::Second::Why? {}", "\"First\" was skipped.")]
     [InlineData("gift", "::First::Safe? {\nYes\nNo\n}\n\n::Second::Why? {}", "\"First\" was skipped.")]
-    [InlineData("aiken", "First?\nA) 1\nANSWER: C\n\nSecond?\nA) 1\nB) 2\nANSWER: A\n", "\"First?\" was skipped.")]
-    [InlineData("aiken", "First?\nA) 1\nSecond?\nA) 1\nB) 2\nANSWER: A\n", "\"First?\" was skipped.")]
     [InlineData("csv", "kind,title,text,right\nopen,Second,Why?,\nriddle,First,What?,\n,,a,\n", "\"First\" was")]
     [InlineData("csv", "kind,title,text\nopen,Second,Why?\nopen,First,\"What?\n", "This row cannot be read")]
     [InlineData("csv", "kind,title,text\nnumeric,First,Many?\nopen,Second,Why?\n", "\"First\" was skipped.")]

@@ -34,9 +34,9 @@ public sealed class PastedListTests
         Assert.Equal(
             [Items.ItemKind.SingleChoice, "numeric", "true-false", "open", Items.ItemKind.SingleChoice],
             import.Files.Select(file => Parse(file).Kind));
-        Assert.Contains("read as a numeric question", Assert.Single(import.Notes).What, StringComparison.Ordinal);
+        Assert.Empty(import.Notes);
         Assert.Empty(import.Unused);
-        Assert.All(import.Files, file => Assert.Null(file.Warning));
+        Assert.All(import.Files, file => Assert.Empty(file.Doubts));
     }
 
     [Theory]
@@ -52,7 +52,7 @@ public sealed class PastedListTests
     [InlineData("- 404\n- 429 (correct)")]
     [InlineData("   1) 404\n   2) 429 (correct)")]
     public void A_marked_option_is_the_key_and_loses_its_mark(string options) =>
-        AssertImported($"1) Which?\n{options}", "- [ ] 404\n- [x] 429\n", noteCount: 0);
+        AssertImported($"1) Which?\n{options}", "- [ ] 404\n- [x] 429\n");
 
     [Fact]
     public void Starred_options_are_the_keys_of_a_text_file()
@@ -81,7 +81,7 @@ public sealed class PastedListTests
     [InlineData("*a) 2\n*b) 3\nc) 4", "- [x] 2\n- [x] 3\n- [ ] 4")]
     [InlineData("*a) 2\n*b) 3", "- [x] 2\n- [x] 3")]
     public void A_star_marks_each_right_option_unless_it_is_a_bullet(string options, string expected) =>
-        AssertImported($"1) Which?\n{options}", expected, noteCount: 0);
+        AssertImported($"1) Which?\n{options}", expected);
 
     [Theory]
     [InlineData("a) SELECT 1\n*b) SELECT *", "SELECT *")]
@@ -94,12 +94,8 @@ public sealed class PastedListTests
     }
 
     [Fact]
-    public void A_note_tells_of_a_last_star_that_was_taken_for_italics() =>
-        AssertImported("1) Which?\na) 404\n*b) 429*", "- [ ] 404\n- [x] 429\n", noteCount: 1);
-
-    [Fact]
     public void Options_that_are_all_in_italics_are_not_all_correct() =>
-        AssertImported("1) Which?\n*a) 404*\n*b) 429*\nAnswer: b", "- [ ] 404\n- [x] 429\n", noteCount: 0);
+        AssertImported("1) Which?\n*a) 404*\n*b) 429*\nAnswer: b", "- [ ] 404\n- [x] 429\n");
 
     [Fact]
     public void An_answer_in_italics_keeps_no_stray_star()
@@ -113,33 +109,29 @@ public sealed class PastedListTests
     [InlineData("a) 404\nb) 429*")]
     [InlineData("a) *ptr\nb) &ptr")]
     [InlineData("* a) 404\nb) 429")]
-    public void A_star_that_may_be_text_or_a_bullet_is_not_taken_for_the_key(string options)
-    {
-        var import = Read($"1) Which?\n{options}");
-
-        Assert.Empty(import.Files);
-        Assert.Contains("No option is marked", Assert.Single(import.Notes).What, StringComparison.Ordinal);
-    }
+    [InlineData("a) 404\n*b) 429*")]
+    public void A_star_that_may_be_text_or_a_bullet_holds_its_question(string options) =>
+        Assert.NotEmpty(Assert.Single(Read($"1) Which?\n{options}").Files).Doubts);
 
     [Fact]
     public void Several_options_can_be_marked() =>
-        AssertImported("1) Which?\na) 2 (correct)\nb) 3 (correct)\nc) 4", "- [x] 2\n- [x] 3\n- [ ] 4", noteCount: 0);
+        AssertImported("1) Which?\na) 2 (correct)\nb) 3 (correct)\nc) 4", "- [x] 2\n- [x] 3\n- [ ] 4");
 
     [Theory]
-    [InlineData("1) Which?\na) 404\nb) 429 (correct)\nAns: A", "names another")]
-    [InlineData("1) POST is safe. (false)\nAnswer: true", "both true and false")]
-    public void Keys_that_disagree_are_pointed_out(string text, string message) =>
-        Assert.Contains(message, Assert.Single(Read(text).Notes).What, StringComparison.Ordinal);
+    [InlineData("1) Which?\na) 404\nb) 429 (correct)\nAns: A", "other options than the marks")]
+    [InlineData("1) POST is safe. (false)\nAnswer: true", "label an answer")]
+    public void Keys_that_disagree_hold_their_question(string text, string message) =>
+        Assert.Contains(message, Assert.Single(Read(text).Files).Doubts[0].Message, StringComparison.Ordinal);
 
     [Theory]
-    [InlineData("True or false: POST is safe. (false)", "True or false: POST is safe.", 0)]
-    [InlineData("T/F: POST is safe. [F]", "T/F: POST is safe.", 0)]
-    [InlineData("True/False: POST is safe - False", "True/False: POST is safe", 1)]
-    [InlineData("POST is safe. (False)", "POST is safe.", 1)]
-    [InlineData("POST is safe.\nAnswer: false", "POST is safe.", 1)]
-    [InlineData("T/F: C lacks while (true)\nAnswer: False.", "T/F: C lacks while (true)", 0)]
-    public void A_statement_with_a_key_is_true_or_false(string text, string prompt, int noteCount) =>
-        AssertImported($"1. Why lock?\nRaces.\n2) {text}", $"answer: false\n---\n\n{prompt}\n", noteCount);
+    [InlineData("True or false: POST is safe. (false)", "True or false: POST is safe.")]
+    [InlineData("T/F: POST is safe. [F]", "T/F: POST is safe.")]
+    [InlineData("True/False: POST is safe - False", "True/False: POST is safe")]
+    [InlineData("POST is safe. (False)", "POST is safe.")]
+    [InlineData("POST is safe.\nAnswer: false", "POST is safe.")]
+    [InlineData("T/F: C lacks while (true)\nAnswer: False.", "T/F: C lacks while (true)")]
+    public void A_statement_with_a_key_is_true_or_false(string text, string prompt) =>
+        AssertImported($"1. Why lock?\nRaces.\n2) {text}", $"answer: false\n---\n\n{prompt}\n");
 
     [Theory]
     [InlineData("8", "answer: 8\n")]
@@ -148,13 +140,11 @@ public sealed class PastedListTests
     [InlineData("86,400", "answer: 86400\n")]
     [InlineData("8\nExplanation: By convention.", "How many?\n\n## Why\n\nBy convention.")]
     public void A_number_alone_is_a_numeric_answer(string answer, string expected) =>
-        AssertImported($"1) How many?\nAnswer: {answer}", expected, noteCount: 1);
+        AssertImported($"1) How many?\nAnswer: {answer}", expected);
 
     [Theory]
-    [InlineData("Which?\n- Mutex\n- Lease\nAnswer: 2")]
     [InlineData("Which?\nMutex\nLease\nAnswer: 2")]
     [InlineData("Which? (1) Mutex (2) Lease\nAnswer: 2")]
-    [InlineData("Which?\n1) Mutex\n2) Lease\nAnswer: 2")]
     [InlineData("Which mode?\nAnswer: 0644")]
     [InlineData("How many?\nAnswer: 1,5")]
     [InlineData("How many?\nAnswer: 8\nor 9 with parity")]
@@ -171,13 +161,13 @@ public sealed class PastedListTests
     public void The_next_number_starts_a_question_unless_it_continues_an_answer(string rest, int count) =>
         Assert.Equal(count, Read($"1. Why lock?\n{rest}").Files.Length);
 
-    private static void AssertImported(string text, string expected, int noteCount)
+    private static void AssertImported(string text, string expected)
     {
         var import = Read(text);
 
         Assert.Contains(expected, Parse(import.Files[^1]).Source, StringComparison.Ordinal);
-        Assert.Equal(noteCount, import.Notes.Length);
-        Assert.Null(import.Files[^1].Warning);
+        Assert.Empty(import.Notes);
+        Assert.Empty(import.Files[^1].Doubts);
         Assert.Empty(import.Unused);
     }
 

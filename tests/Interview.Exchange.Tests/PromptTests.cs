@@ -35,13 +35,13 @@ public sealed class PromptTests
         Assert.Equal(["Why lock?", "Why log?"], ReadClean(text).Select(question => question.Prompt.Plain));
 
     [Fact]
-    public void A_term_among_questions_keeps_its_answer() => Assert.Equal(
-        "A lock that ends.",
-        ReadClean("## Why lock?\nRaces.\n## Leases\nA lock that ends.\n## Why log?\nCrashes.")[1].RightAnswer.Plain);
+    public void A_heading_that_asks_nothing_is_held_with_its_answer()
+    {
+        var file = Read("## Why lock?\nRaces.\n## Leases\nA lock that ends.\n## Why log?\nCrashes.").Files[1];
 
-    [Fact]
-    public void A_paragraph_that_asks_nothing_is_pointed_out() => Assert.Contains(
-        "doesn't seem to ask", Assert.Single(Read("## Leases\nThey end.").Notes).What, StringComparison.Ordinal);
+        Assert.Equal("A lock that ends.", Parse(file.Text).RightAnswer.Plain);
+        Assert.Equal("This doesn't seem to ask anything", Assert.Single(file.Doubts).Reason);
+    }
 
     [Theory]
     [InlineData("1. Mutex\n2. Lease\n\nThe correct answer is **2. Lease**.")]
@@ -54,24 +54,24 @@ public sealed class PromptTests
         StringComparison.Ordinal);
 
     [Fact]
-    public void A_number_that_fits_two_options_is_not_guessed() => Assert.Contains(
-        "fits two options", Read("## How many?\n1. 2\n2. 3\nAnswer: 2").Problem?.What, StringComparison.Ordinal);
+    public void A_number_that_fits_two_options_is_not_guessed() => Assert.Equal(
+        "This key fits two options", Read("## How many?\n1. 2\n2. 3\nAnswer: 2").Files[0].Doubts[0].Reason);
+
+    [Theory]
+    [InlineData("Why lock?\nRaces.\n\nWhich ends?\nA. Mutex\nB. Lease\nANSWER: B")]
+    [InlineData("Why lock?\nIt stops races.\nWhich of these ends?\nA. Mutex\nB. Lease\nANSWER: B")]
+    public void Plain_paragraphs_of_different_shapes_are_held(string text) =>
+        Assert.Equal([false, false], Read(text).Files.Select(file => file.Doubts.IsEmpty));
 
     [Fact]
-    public void An_Aiken_block_without_options_is_unused()
-    {
-        var import = Read("Why lock?\nRaces.\n\nWhich ends?\nA. Mutex\nB. Lease\nANSWER: B");
-
-        Assert.Equal("Which ends?", Parse(Assert.Single(import.Files).Text).Prompt.Plain);
-        Assert.Equal("Why lock?\nRaces.", Assert.Single(import.Unused).Source.Text);
-    }
+    public void Lines_that_each_ask_below_a_heading_are_questions() =>
+        Assert.Equal(3, ReadClean("## Basics\nWhy lock?\nWhy log?\nWhy shard?").Count);
 
     [Theory]
     [InlineData("- Why lock? (Expected: Races)")]
     [InlineData("- Why lock? [Answer: Races]")]
     [InlineData("- Why lock? A: Races")]
     [InlineData("## Locks\nWhy lock? The answer is Races")]
-    [InlineData("## Locks\nWhy lock?\n\n**Solution:** Races")]
     [InlineData("## Question 1\nWhy lock?\n\nRaces")]
     [InlineData("Question,Topic\n\"Why lock?\nAns: Races\",Locks")]
     [InlineData("::Locks::Why lock? The answer is Races {}")]
@@ -80,21 +80,21 @@ public sealed class PromptTests
         """)]
     public void An_answer_in_a_prompt_is_held_back_and_can_be_moved(string text)
     {
-        var corrected = Assert.Single(Read(text).Files).Warning?.Corrected;
+        var corrected = Assert.Single(Read(text).Files).MoveAnswer();
 
         Assert.Contains("---\n\nWhy lock?\n\n## Model answer\n\nRaces\n", corrected, StringComparison.Ordinal);
     }
 
     [Theory]
-    [InlineData("Why lock?\nIt stops races.\nWhich of these ends?\nA. Mutex\nB. Lease\nANSWER: B", "another question")]
     [InlineData("Question,Answer\n\"Why lock?\n4. Why log?\",Crashes", "another question")]
     [InlineData("Question,Answer\nExplain locks. Q2: Explain logs.,Crashes", "another question")]
-    [InlineData("## Basics\nWhy lock?\nWhy log?\nWhy shard?", "another question")]
-    [InlineData("Which ends?\nA. Mutex\nB. Lease (correct)\nANSWER: B", "its answer")]
+    [InlineData("Question,Answer\n\"Why lock?\nWhy log?\nWhy shard?\",Races", "another question")]
+    [InlineData("Question,A,B,Answer\nWhich ends?,Mutex,Lease (correct),B", "its answer")]
     [InlineData("---\nkind: open\ntitle: Locks\n---\n\nWhy lock?\n\nAnswer: Races", "its answer")]
-    [InlineData("1. Which ends?\n   - A) Mutex - B) Lease\n   - C) Latch\n   **Answer:** B", "its options")]
+    [InlineData("Question,Answer\nWhich ends? A) Mutex B) Lease,B) Lease", "its options")]
     public void A_question_that_shows_too_much_is_held_back(string text, string reason) =>
-        Assert.Contains(reason, Assert.Single(Read(text).Files).Warning?.Message, StringComparison.Ordinal);
+        Assert.Contains(
+            reason, Assert.Single(Read(text).Files).Doubts.FirstOrDefault()?.Message, StringComparison.Ordinal);
 
     [Theory]
     [InlineData("Choose the correct answer: which lock ends?")]
@@ -116,8 +116,8 @@ public sealed class PromptTests
 
         var files = Reading.Of(format, file.ToArray()).Files;
 
-        var held = files.Where(file => file.Warning is not null)
-            .Select(file => $"{file.Name}: {file.Warning!.Message}")
+        var held = files.Where(file => !file.Doubts.IsEmpty)
+            .Select(file => $"{file.Name}: {file.Doubts[0].Message}")
             .ToList();
         Assert.NotEmpty(files);
         Assert.True(held.Count == 0, string.Join('\n', held));
@@ -132,7 +132,7 @@ public sealed class PromptTests
     public void A_product_keeps_its_asterisks_whether_typed_or_imported(string text, string html)
     {
         Assert.Equal(html, RichText.OfMarkdown(text)!.Html);
-        Assert.Contains(html, ReadClean($"- {text}")[0].Prompt.Html, StringComparison.Ordinal);
+        Assert.Contains(html, ReadClean($"## {text}")[0].Prompt.Html, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -143,13 +143,14 @@ public sealed class PromptTests
     {
         var import = Read(text);
         Assert.Empty(import.Notes);
-        Assert.All(import.Files, file => Assert.Null(file.Warning));
+        Assert.All(import.Files, file => Assert.Empty(file.Doubts));
         return [.. import.Files.Select(file => Parse(file.Text))];
     }
 
     private static Question Parse(string source) =>
         Bank.Restore("own/a", QuestionSource.SetField(source, "id", "own/a"));
 
-    private static Import Read(string text) => new ImportReader("own", new ImportDefaults("none", 3))
+    private static Import Read(string text) =>
+        new ImportReader("own", new ImportDefaults("none", 3)) { IsForPreview = true }
         .Read(new MemoryStream(Encoding.UTF8.GetBytes(text)), "");
 }

@@ -24,10 +24,10 @@ public sealed class TableTests
 
     [Theory]
     [InlineData("What?\nA) 1\nB) 2\nANSWER: C\n", 4)]
-    [InlineData("What?\nA) 1\nand more\nANSWER: A\n", 3)]
-    [InlineData("\nAnd this?\nA) 1\n", 2)]
-    public void A_bad_file_of_Aiken_says_its_line(string text, int line) =>
-        Assert.Equal(line, Reading.Of("aiken", text).Problem?.Line);
+    [InlineData("What?\nA) 1\nand more\nANSWER: A\n", 4)]
+    [InlineData("\nAnd this?\nA) 1\n", 3)]
+    public void A_bad_question_of_Aiken_is_held_with_its_line(string text, int line) =>
+        Assert.Contains(line, Assert.Single(Reading.Of("aiken", text).Files).Doubts.Select(doubt => doubt.Line));
 
     [Fact]
     public void A_table_may_have_semicolons_and_few_columns()

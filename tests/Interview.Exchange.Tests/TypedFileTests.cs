@@ -85,7 +85,7 @@ public sealed class TypedFileTests
 
     [Theory]
     [InlineData("ANSWER_EXPLANATION: Leases expire.\n\n")]
-    [InlineData("Explanation: Leases\nexpire.\n\n")]
+    [InlineData("Explanation:\nLeases expire.\n\n")]
     [InlineData("\nFeedback: Leases expire.\n")]
     public void What_follows_the_answer_in_Aiken_belongs_to_it(string remarks)
     {
@@ -101,7 +101,7 @@ public sealed class TypedFileTests
     {
         var import = Reading.Of("aiken", "What?\nA. 1\nB. 2\nANSWER: A\nSee page 3.\n\nWho?\nA. 1\nB. 2\nANSWER: A\n");
 
-        Assert.Equal(new Note(5, "\"See page 3.\" follows the answer and was skipped."), Assert.Single(import.Notes));
+        Assert.Equal(5, import.Files[0].Doubts[0].Line);
         Assert.Equal("who", import.Files[1].Name);
     }
 

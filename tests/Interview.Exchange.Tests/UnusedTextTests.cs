@@ -5,7 +5,7 @@ namespace Interview.Exchange.Tests;
 public sealed class UnusedTextTests
 {
     [Fact]
-    public void Questions_in_another_style_are_listed_one_by_one_with_their_lines()
+    public void Questions_in_another_style_are_held_with_their_lines()
     {
         var import = Read("""
             # Networks
@@ -14,23 +14,18 @@ public sealed class UnusedTextTests
 
             ## Routing
             1. Describe anycast
-            * Protocols
-              * Why BGP?
             """);
 
-        Assert.Equal(2, import.Files.Length);
-        Assert.Equal(
-            ["1: # Networks", "5: ## Routing", "6: 1. Describe anycast", "7: * Protocols", "8: * Why BGP?"],
-            List(import));
+        Assert.Equal(3, import.Files.Length);
+        Assert.Equal([6], ListHeldLines(import));
     }
 
     [Theory]
     [InlineData("# Quiz\n## One?\nYes\n<!-- Old -->\n[Top](#quiz)", "1: # Quiz|4: <!-- Old -->|5: [Top](#quiz)")]
-    [InlineData("## One?\nx\n## Two?\n- [ ] x\n- [ ] y", "3: ## Two?\n- [ ] x\n- [ ] y")]
-    [InlineData("Question,A,B,Answer,Owner\nOne?,x,y,B) since it ends,Al", "2: B) since it ends|2: Al")]
-    [InlineData("Our quiz\nQuestion,A,B,Answer\nOne?,x,y,A\nTwo?,x,y,E", "1: Our quiz|4: Two?\nx\ny\nE")]
+    [InlineData("Question,A,B,Answer,Owner\nOne?,x,y,B) since it ends,Al", "2: Al")]
+    [InlineData("Our quiz\nQuestion,A,B,Answer\nOne?,x,y,A\nTwo?,x,y,E", "1: Our quiz")]
     [InlineData("kind,text,right,explanation\nsingle-choice,One?\n,p,yes,Wrong row\n,q", "3: Wrong row")]
-    [InlineData("One?\nA) x\nB) y\nANSWER: B\nSCORE: 5\n\nTwo?\nA) x", "5: SCORE: 5|7: Two?\nA) x")]
+    [InlineData("One?\nA) x\nB) y\nANSWER: B\nSCORE: 5\n\nTwo?\nA) x", "5: SCORE: 5")]
     [InlineData("// Week two\nOne? {=x ~y}\n\nNo braces", "1: Week two|4: No braces")]
     [InlineData(
         """
@@ -58,29 +53,22 @@ public sealed class UnusedTextTests
         Assert.Matches("(?s)team-topic: Retries.*## Model answer.*may have taken effect", import.Files[0].Text);
     }
 
-    [Fact]
-    public void A_question_that_joined_the_one_above_is_pointed_out()
-    {
-        var note = Assert.Single(Read("1. Why lock?\n2. Why retry?\n- Why shard?").Notes);
-
-        Assert.Equal(3, note.Line);
-        Assert.StartsWith(
-            "\"Why shard?\" was read as part of the question above it.", note.What, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public void A_style_that_finds_few_real_questions_is_pointed_out() => Assert.Equal(
-        "Each numbered line was read as a question, but most don't look like one, such as \"Error\". Check them.",
-        Assert.Single(Read("Expected output:\n\n1. Error\n2. Null\n\nAnswer: 2").Notes).What);
+    [Theory]
+    [InlineData("1. Why lock?\n2. Why retry?\n- Why shard?", 3)]
+    [InlineData("Expected output:\n\n1. Error\n2. Null", 3, 4)]
+    [InlineData("1. Why lock?\n2. Why retry?\n3. Why shard?\n4. Why log?\nQueues -\n1. Backlogs\n2. Why ack?", 7, 5)]
+    [InlineData("===>Why lock?\nans=>Races.", 1)]
+    [InlineData("## Question 1\nSort them.\n\n**Correct Answer Order:** B, A\n\nExplanation: Size.", 4)]
+    [InlineData("## Question 1\nSort these:\n- 7\n- 3\n\nAnswer: 3, 7", 6)]
+    [InlineData("<details><summary>Which of these ends?</summary>\n\n1. Mutex\n2. Lease\n</details>", 3)]
+    [InlineData("## Why lock?\nRaces.\n## Why log?\nCrashes.\n\nMore at https://example.org", 6)]
+    public void A_line_that_may_have_another_role_holds_its_question(string text, params int[] lines) =>
+        Assert.Equal(lines, ListHeldLines(Read(text)));
 
     [Fact]
-    public void A_plain_topic_line_and_the_item_after_it_are_pointed_out()
-    {
-        var import = Read(
-            "1. Why lock?\n2. Why retry?\n3. Why shard?\n4. Why log?\nQueues -\n1. Backlogs\n2. Why ack?");
-
-        Assert.Equal([6, 4], import.Notes.Select(note => note.Line));
-    }
+    public void A_table_of_contents_is_not_a_list_of_questions() => Assert.Equal(
+        [4, 6], Read(
+            "- Why lock?\n- Why log?\n\n## Why lock?\nRaces.\n## Why log?\nCrashes.").Files.Select(file => file.Line));
 
     [Fact]
     public void A_title_is_no_question_among_headings_of_its_level()
@@ -111,6 +99,9 @@ public sealed class UnusedTextTests
 
         Assert.Equal(new Note(1, "\"Ask these first.\" wasn't imported. It isn't part of a question."), note);
     }
+
+    private static IEnumerable<int> ListHeldLines(Import import) =>
+        import.Files.SelectMany(file => file.Doubts).Select(doubt => doubt.Line);
 
     private static IEnumerable<string> List(Import import) =>
         import.Unused.Select(text => $"{text.Source.Line}: {text.Source.Text}");

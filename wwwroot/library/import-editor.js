@@ -94,8 +94,45 @@ function handleClick(editor, field, { target }) {
     getFileInput(editor).click();
   } else if (button?.hasAttribute("data-show-unused")) {
     /** @type {HTMLElement} */ (editor.querySelector(".unused")).focus();
-  } else {
+  } else if (!button?.hasAttribute("aria-pressed")) {
     button?.closest("article")?.focus({ preventScroll: true }); // A card's buttons disappear when they're used.
+  }
+}
+
+/**
+ * Scrolls to the buttons that a click in a card brings up, once the server has drawn them.
+ * @param {Event} event
+ */
+function revealButtons({ target }) {
+  const card = target instanceof Element && target.closest("button, [role=button]")?.closest("article");
+  if (!card) {
+    return;
+  }
+  const observer = new MutationObserver(() => {
+    observer.disconnect();
+    card.querySelector(".import-actions, .import-done")?.scrollIntoView({ block: "nearest" });
+  });
+  observer.observe(card, { childList: true, subtree: true });
+}
+
+/**
+ * A question's sentences are one tab stop, and so are its options. The arrow keys move among them.
+ * @param {KeyboardEvent} event
+ */
+function handleKey(event) {
+  const choices = ".import-sentence, .import-options button";
+  const { target, key } = event;
+  if (!(target instanceof HTMLElement) || !target.matches(choices)) {
+    return;
+  }
+  const step = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 }[key];
+  if (step) {
+    const all = /** @type {HTMLElement[]} */ ([...(target.closest("article")?.querySelectorAll(choices) ?? [])]);
+    all[all.indexOf(target) + step]?.focus();
+    event.preventDefault();
+  } else if ((key === "Enter" || key === " ") && target.matches(".import-sentence")) {
+    target.click();
+    event.preventDefault();
   }
 }
 
@@ -124,6 +161,8 @@ export function connect(editor, server, user, text) {
   source.restore(text ?? "");
   sources.set(editor, source);
   editor.addEventListener("click", (event) => handleClick(editor, field, event));
+  editor.addEventListener("click", revealButtons);
+  editor.addEventListener("keydown", handleKey);
   editor.addEventListener("dragover", (event) => handleDrag(editor, event));
   editor.addEventListener("drop", (event) => handleDrag(editor, event));
 }

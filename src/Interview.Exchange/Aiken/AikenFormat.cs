@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using Interview.Exchange.FreeText;
 using Interview.Exchange.Items;
 using Interview.Exchange.Limits;
 using Interview.Exchange.Markup;
@@ -9,9 +10,6 @@ namespace Interview.Exchange.Aiken;
 /// <summary>A question, its options with letters and the right letter (docs.moodle.org, "Aiken format").</summary>
 internal sealed class AikenFormat : IExchangeFormat
 {
-    /// <summary>The prefix of the line that gives the correct letter.</summary>
-    public const string Answer = "ANSWER:";
-
     public string Name => "aiken";
 
     public string Title => "Aiken";
@@ -40,15 +38,14 @@ internal sealed class AikenFormat : IExchangeFormat
             }
 
             var right = item.Parts.IndexOf(item.Parts.First(part => part.IsRight));
-            text.Append(CultureInfo.InvariantCulture, $"{Answer} {Letter(right)}\n\n");
+            text.Append(CultureInfo.InvariantCulture, $"ANSWER: {Letter(right)}\n\n");
         }
 
         output.Write(Encoding.UTF8.GetBytes(text.ToString()));
     }
 
     public void Read(Stream input, ImportCollector collector) =>
-        new AikenReader(collector).Read(LimitedReader.ReadText(input));
+        new FreeTextReader(collector, isMarkdown: false).Read(LimitedReader.ReadText(input));
 
-    /// <summary>The letter of an option.</summary>
-    public static char Letter(int index) => (char)('A' + index);
+    private static char Letter(int index) => (char)('A' + index);
 }

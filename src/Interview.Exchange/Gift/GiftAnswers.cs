@@ -41,7 +41,7 @@ internal sealed partial class GiftAnswers(GiftTexts texts, ImportCollector colle
 
         if (answers.Contains('~', StringComparison.Ordinal))
         {
-            return ReadChoice(asked, answers);
+            return ReadChoice(asked, GiftText.ProtectInnerEquals(answers));
         }
 
         if (answers.Contains('=', StringComparison.Ordinal) && answers.Contains("->", StringComparison.Ordinal))
@@ -68,11 +68,14 @@ internal sealed partial class GiftAnswers(GiftTexts texts, ImportCollector colle
 
         var parts = options.Select(option => new ItemPart(
             texts.Read(option.Text), IsRight(option), texts.Read(option.Feedback)));
-        return item with
+        item = item with { Kind = isSingle ? ItemKind.SingleChoice : ItemKind.MultipleChoice, Parts = [.. parts] };
+        if (!isSingle || options.Count(IsRight) == 1)
         {
-            Kind = isSingle ? ItemKind.SingleChoice : ItemKind.MultipleChoice,
-            Parts = [.. parts],
-        };
+            return item;
+        }
+
+        var doubt = new Doubt("It has several keys, so an = in an option may lack its backslash") { IsAboutKey = true };
+        return item with { Kind = ItemKind.MultipleChoice, Doubts = [doubt] };
 
         bool IsRight(GiftPart option) => isSingle ? option.Mark == '=' || option.Weight == 100 : option.Weight > 0;
     }

@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using Interview.Exchange.Items;
-using Interview.Exchange.Limits;
 using Interview.Exchange.Unused;
 
 namespace Interview.Exchange.Gift;
@@ -20,7 +19,7 @@ internal sealed partial class GiftReader(ImportCollector collector)
     public void Read(string text)
     {
         // The extra empty line finishes the last question.
-        foreach (var (number, line) in new TextLines(text).AsEnumerable().Append("").Index())
+        foreach (var (number, line) in ReadLines(text).Append("").Index())
         {
             if (line.TrimStart().StartsWith("//", StringComparison.Ordinal))
             {
@@ -38,6 +37,16 @@ internal sealed partial class GiftReader(ImportCollector collector)
             {
                 FinishQuestion(_comments.Count);
             }
+        }
+    }
+
+    // Splitting would make a second copy of a large file.
+    private static IEnumerable<string> ReadLines(string text)
+    {
+        using var reader = new StringReader(text);
+        while (reader.ReadLine() is { } line)
+        {
+            yield return line;
         }
     }
 

@@ -27,6 +27,20 @@ internal static partial class GiftText
     /// <summary>Masks escaped characters so that they aren't parsed as syntax.</summary>
     public static string Protect(string text) => EscapedRegex().Replace(text, Mask);
 
+    /// <summary>Masks each "=" inside an option that has its own line, where people often omit the backslash.</summary>
+    public static string ProtectInnerEquals(string answers)
+    {
+        var lines = answers.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+        if (lines.Length < 2 || !Array.TrueForAll(lines, line => line is ['=' or '~' or '#', ..]))
+        {
+            return answers;
+        }
+
+        return string.Join('\n', lines.Select(line => line[0] + InnerEqualsRegex().Replace(line[1..], Mask)));
+
+        static string Mask(Match match) => match.Value.Replace('=', (char)(Protected + '='));
+    }
+
     /// <summary>Restores the characters masked by <see cref="Protect"/>.</summary>
     public static string Restore(string text) => string.Concat(
         text.Select(letter => letter is >= Protected and < ProtectedEnd ? (char)(letter - Protected) : letter));
@@ -36,6 +50,10 @@ internal static partial class GiftText
         var letter = escape.Value[1] == 'n' ? '\n' : escape.Value[1];
         return ((char)(Protected + letter)).ToString();
     }
+
+    // In "~one =two", the sign starts another option.
+    [GeneratedRegex(@"\S=+|=+\s", RegexOptions.NonBacktracking)]
+    private static partial Regex InnerEqualsRegex();
 
     [GeneratedRegex(@"[\\~=#{}:]", RegexOptions.NonBacktracking)]
     private static partial Regex ReservedRegex();

@@ -55,6 +55,9 @@ internal sealed record Item
     /// <summary>The text of the original bank file, or null if there is none.</summary>
     public string? File { get; init; }
 
+    /// <summary>Its file's path in a question set's folder, or null if it isn't from one.</summary>
+    public string? PathInSet { get; init; }
+
     /// <summary>Whether this is a variant of a question family.</summary>
     public bool IsVariant { get; init; }
 
@@ -63,6 +66,11 @@ internal sealed record Item
 
     /// <summary>The one-based line where the question starts in the imported file.</summary>
     public int Line { get; init; } = 1;
+
+    /// <summary>Why its reader may have misread it.</summary>
+    public ImmutableArray<Doubt> Doubts { get; init; } = [];
+
+    public bool LacksKey => IsChoice && !Parts.Any(part => part.IsRight);
 }
 
 /// <summary>An option, matching row, step, or numeric answer.</summary>

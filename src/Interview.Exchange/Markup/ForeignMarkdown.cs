@@ -72,7 +72,7 @@ public static partial class ForeignMarkdown
     }
 
     // Markdig throws ArgumentException for text that's nested too deeply.
-    private static T GuardDepth<T>(Func<T> convert)
+    internal static T GuardDepth<T>(Func<T> convert)
     {
         try
         {

@@ -1,9 +1,9 @@
 using System.IO.Compression;
 using System.Text;
 using System.Text.RegularExpressions;
+using Interview.Exchange.FreeText;
 using Interview.Exchange.Items;
 using Interview.Exchange.Limits;
-using Interview.Exchange.MarkdownLists;
 using Interview.Exchange.Unused;
 using Interview.Questions;
 
@@ -43,6 +43,12 @@ internal sealed partial class MarkdownFormat : IExchangeFormat
             return;
         }
 
+        if (FormatDetector.ContainsEntry(bytes, MarkdownFolder.SetFileName))
+        {
+            ReadSetFolder(bytes, collector);
+            return;
+        }
+
         var entries = LimitedReader.ReadEntries(LimitedReader.AsStream(bytes));
         var pictures = entries.Where(entry => PictureFile.MediaTypeOf(entry.Name) is not null)
             .DistinctBy(entry => entry.Name, StringComparer.Ordinal)
@@ -65,6 +71,31 @@ internal sealed partial class MarkdownFormat : IExchangeFormat
     /// <summary>Replaces the ID in a question file.</summary>
     public static string Rename(string file, string id) => IdRegex().Replace(file, $"id: {id}", count: 1);
 
+    private static void ReadSetFolder(byte[] zip, ImportCollector collector)
+    {
+        var (files, problem) = MarkdownFolder.Read(LimitedReader.AsStream(zip), MarkdownFolder.SetFileName);
+        collector.SetText = problem is null
+            ? files[MarkdownFolder.SetFileName]
+            : throw new UnreadableException(problem);
+
+        // The first file with an ID keeps it, so a question's own file goes before any copy of it.
+        var questions = files.Remove(MarkdownFolder.SetFileName).OrderByDescending(
+            file => file.Key.EndsWith(
+                IdRegex().Match(file.Value).Groups["id"].Value + FileEnding, StringComparison.Ordinal));
+        foreach (var (path, text) in questions)
+        {
+            var source = new SourceText(1, text) { Location = path, Content = "" };
+            if (path.StartsWith(MarkdownFolder.QuestionsFolder, StringComparison.OrdinalIgnoreCase))
+            {
+                collector.Take(1, path, () => ReadQuestion(path, text, _ => null) with { PathInSet = path }, [source]);
+            }
+            else
+            {
+                collector.Note(1, $"\"{path}\" isn't in the folder {MarkdownFolder.QuestionsFolder} and was skipped.");
+            }
+        }
+    }
+
     private static void ReadEntry(
         string name, byte[] bytes, Func<string, string?> importPicture, ImportCollector collector)
     {
@@ -78,33 +109,20 @@ internal sealed partial class MarkdownFormat : IExchangeFormat
     private static void ReadDocument(string text, ImportCollector collector)
     {
         var hasFrontMatter = text.AsSpan().TrimStart().StartsWith("---", StringComparison.Ordinal);
-        var isOwn = hasFrontMatter && text.Contains("\nkind:", StringComparison.Ordinal);
-        if (!isOwn && MarkdownList.Detect(text, collector) is { } list)
-        {
-            list.Read();
-        }
-        else if (isOwn || HasId(text))
+        var hasBankId = FrontMatter.Split(text).Keys?.Get("id").Contains('/', StringComparison.Ordinal) == true;
+        if (hasBankId || (hasFrontMatter && text.Contains("\nkind:", StringComparison.Ordinal)))
         {
             collector.Take(1, "", () => ReadQuestion("the file", text, _ => null), source: []);
         }
-        else if (MarkdownList.DetectTitles(text, collector) is { } titled)
+        else if (hasFrontMatter && text.Contains("\n. . .\n", StringComparison.Ordinal))
         {
-            titled.Read();
+            throw new UnreadableException("Cards between --- lines aren't supported. A question file needs a kind.");
         }
         else
         {
-            var message = "No questions were found. Make each one a heading or a list item.";
-            if (hasFrontMatter)
-            {
-                message += " Cards between --- lines aren't supported. A question file needs a kind.";
-            }
-
-            collector.Skip(1, message);
-            collector.AddUnused(new SourceText(1, text.TrimEnd()), UnusedReason.BetweenQuestions);
+            FreeTextReader.Read(text, collector);
         }
     }
-
-    private static bool HasId(string text) => FrontMatter.Split(text).Keys?.Get("id").Length > 0;
 
     /// <summary>Wraps a question file in an item. Only its File is written, but an item needs a prompt.</summary>
     private static Item ReadQuestion(string name, string source, Func<string, string?> importPicture)

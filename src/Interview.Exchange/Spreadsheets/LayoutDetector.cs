@@ -1,4 +1,4 @@
-using Interview.Exchange.MarkdownLists;
+using Interview.Exchange.Prompts;
 using Interview.Exchange.Tables;
 
 namespace Interview.Exchange.Spreadsheets;
@@ -136,7 +136,7 @@ internal static class LayoutDetector
         rows.Count(row => row[column].Length > 0) * 2 >= rows.Count;
 
     private static bool IsMostlyQuestions(List<TableRow> rows, int column) =>
-        rows.Count(row => ListSyntax.AsksRegex().IsMatch(row[column])) * 2 > rows.Count;
+        rows.Count(row => PromptSyntax.Asks(row[column])) * 2 > rows.Count;
 
     private static bool IsMostlyText(List<TableRow> rows, int column) =>
         rows.Count(row => !row[column].All(char.IsDigit)) * 2 > rows.Count;

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Interview.Exchange.Items;
-using Interview.Exchange.MarkdownLists;
+using Interview.Exchange.FreeText;
 using Interview.Questions.Reading;
 
 namespace Interview.Exchange.Spreadsheets;
@@ -72,7 +72,7 @@ internal sealed partial class RowDetails(SheetQuestion row, Action<string> lose)
 
     private string ReadList(ColumnRole role) => Sections.List(row.GetCells(role)
         .SelectMany(cell => cell.Split(cell.AsSpan().ContainsAny('\n', '`') ? "\n" : "; ", NonEmpty))
-        .Select(line => SheetQuestion.Convert(ListSyntax.BulletRegex().Replace(line, ""))));
+        .Select(line => SheetQuestion.Convert(TextSyntax.Bullet.Replace(line, ""))));
 
     private double? ReadNumber(ColumnRole role, double max)
     {

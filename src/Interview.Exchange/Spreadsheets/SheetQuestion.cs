@@ -24,8 +24,11 @@ internal sealed partial class SheetQuestion(TableRow row, ILookup<ColumnRole, in
     /// <summary>The indexes of the correct options, or null if the answer doesn't fit the style.</summary>
     public int[]? FindCorrect(KeyStyle style)
     {
-        int[] correct = [.. columns[ColumnRole.Answer].SelectMany(column => ParseKey(column, style))];
-        return correct.Length > 0 ? [.. correct.Distinct()] : null;
+        var keys = columns[ColumnRole.Answer].Where(column => GetCell(column).Length > 0)
+            .Select(column => ParseKey(column, style))
+            .ToList();
+        var isWhole = keys.Count > 0 && keys.TrueForAll(key => key.Length > 0);
+        return isWhole ? [.. keys.SelectMany(key => key).Distinct()] : null;
     }
 
     public bool IsAmbiguous(KeyStyle first, KeyStyle second) =>
@@ -90,7 +93,7 @@ internal sealed partial class SheetQuestion(TableRow row, ILookup<ColumnRole, in
 
     private Item ReadQuestion(KeyStyle style)
     {
-        if (Answer.Length == 0 && (HasOptions || GetText(ColumnRole.Wrong).Length > 0))
+        if (Answer.Length == 0 && !HasOptions && GetText(ColumnRole.Wrong).Length > 0)
         {
             throw new UnreadableException("It has no answer.");
         }
@@ -106,8 +109,9 @@ internal sealed partial class SheetQuestion(TableRow row, ILookup<ColumnRole, in
         };
         if (item.Parts.Length > 1)
         {
-            var isSingle = item.Parts.Count(part => part.IsRight) == 1;
-            return item with { Kind = isSingle ? ItemKind.SingleChoice : ItemKind.MultipleChoice };
+            var isSingle = item.Parts.Count(part => part.IsRight) <= 1;
+            item = item with { Kind = isSingle ? ItemKind.SingleChoice : ItemKind.MultipleChoice };
+            return HasOptions && FindCorrect(style) is null ? AddRestOfKey(item, style) : item;
         }
 
         if (HasOptions || AnswerLooksLikeKey(style))
@@ -128,6 +132,26 @@ internal sealed partial class SheetQuestion(TableRow row, ILookup<ColumnRole, in
         };
     }
 
+    /// <summary>
+    /// Keeps what a key says besides its options, and holds the question unless that's plainly a reason.
+    /// </summary>
+    private Item AddRestOfKey(Item item, KeyStyle style)
+    {
+        if (Answer.Length == 0)
+        {
+            return item with { Doubts = [Doubt.NoKey] };
+        }
+
+        var key = AnswerKey.Read(Answer, Options, style);
+        var isStarted = key.Indexes.Length > 0;
+        var doubt = new Doubt(isStarted ? AnswerKey.PartlyRead : AnswerKey.NotRead, Answer) { IsAboutKey = true };
+        return item with
+        {
+            Explanation = isStarted ? Sections.Explain(item.Explanation, Convert(key.Rest)) : item.Explanation,
+            Doubts = key.IsExplained ? [] : [doubt],
+        };
+    }
+
     // Parsing rejects a key that refers to an empty option, so each option gets placeholder text.
     private bool AnswerLooksLikeKey(KeyStyle style) =>
         style != KeyStyle.Text
@@ -145,9 +169,7 @@ internal sealed partial class SheetQuestion(TableRow row, ILookup<ColumnRole, in
             return wrong.Prepend(new ItemPart(Convert(Answer)));
         }
 
-        var correct = FindCorrect(style) ?? throw new UnreadableException(
-            $"Its answer, {ImportCollector.QuoteName(Answer)}, matches no option. Answers are read as "
-            + $"{AnswerKey.Describe(style)}.");
+        var correct = FindCorrect(style) ?? AnswerKey.Read(Answer, Options, style).Indexes;
         return AnswerKey.RemoveLetters(Options)
             .Select((text, index) => new ItemPart(Convert(text), correct.Contains(index)))
             .Concat(wrong);

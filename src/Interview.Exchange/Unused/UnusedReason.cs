@@ -8,9 +8,6 @@ public sealed record UnusedReason(string Title, string Description, bool IsExpec
 {
     internal const string SkippedTitle = "Skipped questions";
 
-    internal static UnusedReason OtherStyle { get; } =
-        new("Possible questions in another style", "It isn't formatted like the other questions.");
-
     internal static UnusedReason BetweenQuestions { get; } =
         new("Text outside the questions", "It isn't part of a question.");
 

@@ -129,13 +129,13 @@ public abstract class AssessedCodeTests(Database database)
     {
         var team = await TestTeam.Create(database);
         var wrong = Read(CodeSamples.Exercise.Replace("verdict: broken", "verdict: stuck", StringComparison.Ordinal));
-        var set = new ImportedSet(null, "Senior", SetDefinition.Empty, [wrong]);
+        var set = new ImportedSet(new SetDraft("Senior", SetDefinition.Empty));
 
         Assert.Equal(TeamOutcome.NotFound, await database.TeamItems.Save(team.Viewer, team.Id, wrong, Learner.Cancel));
         Assert.Equal(
             TeamOutcome.InvalidExercise, await database.TeamItems.Save(team.Curator, team.Id, wrong, Learner.Cancel));
-        Assert.Equal(TeamOutcome.InvalidExercise, (await database.Services.GetRequiredService<SetImports>()
-            .Save(team.Curator, team.Id, set, Learner.Cancel)).Outcome);
+        Assert.Equal(TeamOutcome.InvalidExercise, (await database.Services.GetRequiredService<ItemImports>()
+            .Save(team.Curator, team.Id, "set.zip", [new ItemEdit(wrong, Basis: null)], set, Learner.Cancel)).Outcome);
     }
 
     [Theory]

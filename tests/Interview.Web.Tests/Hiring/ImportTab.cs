@@ -21,7 +21,7 @@ internal sealed class ImportTab : IAsyncDisposable
     private readonly ImportDraft _draft = new();
     private readonly TypedText _typed = new();
 
-    public ImportTab(IServiceProvider services, Guid user, Guid team)
+    public ImportTab(IServiceProvider services, Guid user, Guid team, Guid? set = null)
     {
         _context.Services.AddMudServices();
         _context.Services.AddFallbackServiceProvider(services);
@@ -30,20 +30,18 @@ internal sealed class ImportTab : IAsyncDisposable
         script.Mode = JSRuntimeMode.Loose;
         script.Setup<IJSStreamReference?>("read", _ => true).SetResult(_typed);
         _context.SetRendererInfo(new RendererInfo("Server", isInteractive: true));
-        Dialogs = _context.Render<MudDialogProvider>();
         Panel = _context.Render<ImportPanel>(parameters => parameters
             .Add(panel => panel.Draft, _draft)
             .Add(panel => panel.User, user)
+            .Add(panel => panel.SetId, set)
             .Add(panel => panel.Team, new Team(team, "Team", TeamRole.Curator, [])));
     }
 
     public IRenderedComponent<ImportPanel> Panel { get; }
 
-    public IRenderedComponent<MudDialogProvider> Dialogs { get; }
+    public string Preview => Panel.Find(".import-preview").TextContent;
 
     public string? Text => _draft.Session.Text;
-
-    public string Path => new Uri(_context.Services.GetRequiredService<NavigationManager>().Uri).AbsolutePath;
 
     public string Statuses =>
         string.Join(' ', Panel.FindAll(".import-card").Select(card => card.GetAttribute("data-status")));
@@ -68,10 +66,7 @@ internal sealed class ImportTab : IAsyncDisposable
     }
 
     public Task Click(string text) =>
-        Panel.FindAll("button").First(button => button.TextContent.Trim() == text).ClickAsync(new());
-
-    public Task ClickInDialog(string text) =>
-        Dialogs.FindAll("button").First(button => button.TextContent.Trim() == text).ClickAsync(new());
+        Panel.FindAll("button, [role=button]").First(button => button.TextContent.Trim() == text).ClickAsync(new());
 
     public Task<AddedImport?> Save() => Panel.InvokeAsync(Panel.Instance.Save);
 

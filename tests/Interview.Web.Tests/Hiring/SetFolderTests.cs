@@ -1,12 +1,15 @@
+using System.Collections.Immutable;
 using System.Text.Json;
-using Bunit;
 using Interview.Data.Questions;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Exchange;
+using Interview.Questions;
+using Interview.Web.Hiring.Sets;
 using Interview.Web.Hiring.Sets.Files;
+using Interview.Web.Hiring.Sets.Importing;
 using Interview.Web.Hiring.TeamQuestions;
 using Interview.Web.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
@@ -33,10 +36,9 @@ public sealed class SetFolderTests(SmallApp app)
         var zip = (await Folders.Export(member.Id, team, set, Cancel))!;
         await Sets.Save(member.Id, team, set, "Something else", SetDefinition.Empty, Cancel);
 
-        var read = await Import(member, team, zip);
+        await Import(member, team, zip);
 
-        Assert.Empty(read.Problems);
-        Assert.Equal(set, read.Set);
+        Assert.Equal(set, Assert.Single((await Sets.ListForTeam(member.Id, team, Cancel))!).Id);
         var after = (await Sets.Find(member.Id, team, set, Cancel))!;
         Assert.Equal(before.Title, after.Title);
         Assert.Equal(JsonSerializer.Serialize(before.Draft), JsonSerializer.Serialize(after.Draft));
@@ -51,11 +53,13 @@ public sealed class SetFolderTests(SmallApp app)
         await Sets.Save(member.Id, team, set, "Edited", (await Sets.Find(member.Id, team, set, Cancel))!.Draft, Cancel);
         var open = (await Sets.Create(member.Id, team, "Open", Cancel)).Value;
 
-        var refused = await Import(member, team, zip, open);
+        await using var tab = new ImportTab(app.Services, member.Id, team, open);
+        await tab.Upload(zip, "set.zip");
 
-        Assert.StartsWith("This file is for “Edited”.", Assert.Single(refused.Problems), StringComparison.Ordinal);
+        Assert.Null(await tab.Save());
+        Assert.StartsWith("This file is for “Edited”.", tab.Problems[1], StringComparison.Ordinal);
         Assert.Equal("Edited", (await Sets.Find(member.Id, team, set, Cancel))!.Title);
-        Assert.Equal(set, (await Import(member, team, zip, set)).Set);
+        Assert.StartsWith("Replaced the set", (await Import(member, team, zip, set)).Note, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -69,15 +73,16 @@ public sealed class SetFolderTests(SmallApp app)
         var zip = Zip(files.SetItem(SetMarkdown.GetPath(own), changed));
         var other = Guid.Parse((await member.CreatesTeam()).Split('/')[^1]);
 
-        Assert.Empty((await Import(member, team, zip)).Problems);
-        var copy = await Import(member, other, zip);
+        await Import(member, team, zip);
+        await Import(member, other, zip);
+        await Import(member, other, zip);
 
         var here = Assert.Single((await Items.ListForTeam(member.Id, team, Cancel))!);
         Assert.Equal((own, "A refund arrives late"), (here.Question.Id, here.Question.Title));
         var there = Assert.Single((await Items.ListForTeam(member.Id, other, Cancel))!);
         Assert.NotEqual(own, there.Question.Id);
-        Assert.NotEqual(set, copy.Set);
-        var draft = (await Sets.Find(member.Id, other, copy.Set!.Value, Cancel))!.Draft;
+        var copy = Assert.Single((await Sets.ListForTeam(member.Id, other, Cancel))!);
+        var draft = (await Sets.Find(member.Id, other, copy.Id, Cancel))!.Draft;
         Assert.Equal(new FixedPart(there.Question.Id), draft.Sections[0].Parts[0]);
         Assert.Equal([there.Question.Id, "replication/claim"], draft.Apart[0].AsEnumerable());
     }
@@ -111,11 +116,8 @@ public sealed class SetFolderTests(SmallApp app)
         await using var tab = new ImportTab(app.Services, member.Id, Guid.Parse(address.Split('/')[^1]));
         await tab.Upload(zip, "set.zip");
 
-        Assert.Collection(
-            tab.Problems,
-            outcome => Assert.Equal("Nothing was imported.", outcome),
-            set => Assert.StartsWith("set.md, line 5: ", set, StringComparison.Ordinal),
-            question => Assert.StartsWith("questions/own/new.md: ", question, StringComparison.Ordinal));
+        Assert.Null(await tab.Save());
+        Assert.Matches("(?s)set.md, line 5: .*No question was found in questions/own/new.md", tab.Preview);
         Assert.Empty((await Sets.ListForTeam(member.Id, Guid.Parse(address.Split('/')[^1]), Cancel))!);
     }
 
@@ -127,11 +129,11 @@ public sealed class SetFolderTests(SmallApp app)
         var (member, team, _, _) = await Team();
         var zip = Zip([new("set.md", $"# Senior\n\n## Core\n\n- [New]({path})\n"), new(path, ItemText.Example)]);
 
-        var read = await Import(member, team, zip);
+        await using var tab = new ImportTab(app.Services, member.Id, team);
+        await tab.Upload(zip, "set.zip");
 
-        Assert.StartsWith(
-            "set.md, line 5: Put your own question in the folder questions/own,",
-            Assert.Single(read.Problems),
+        Assert.Contains(
+            "set.md, line 5: Put your own question in the folder questions/own,", tab.Preview,
             StringComparison.Ordinal);
     }
 
@@ -145,30 +147,65 @@ public sealed class SetFolderTests(SmallApp app)
         await using var tab = new ImportTab(app.Services, member.Id, team);
         await tab.Upload(zip, "set.zip");
 
-        Assert.Equal($"/teams/{team}/sets/{set}", tab.Path);
+        Assert.Contains("Its rows stay the same.", tab.Preview, StringComparison.Ordinal);
+        Assert.Equal("Unchanged", tab.Statuses);
     }
 
-    [Theory]
-    [InlineData("Cancel", "Newer")]
-    [InlineData("Replace", "Senior *backend* engineer")]
-    public async Task An_older_file_names_what_would_go_and_waits_for_a_choice(string choice, string title)
+    [Fact]
+    public async Task An_older_file_names_what_would_go_and_can_be_undone()
     {
         var (member, team, own, set) = await Team();
         var zip = (await Folders.Export(member.Id, team, set, Cancel))!;
         await AddRowAndEdit(member, team, own, set);
         await using var tab = new ImportTab(app.Services, member.Id, team);
 
-        var upload = tab.Upload(zip, "set.zip");
-        var preview = tab.Dialogs.WaitForElement(".mud-dialog").TextContent;
-        Assert.Equal("Newer", (await Sets.Find(member.Id, team, set, Cancel))!.Title);
-        await tab.ClickInDialog(choice);
-        await upload;
+        await tab.Upload(zip, "set.zip");
+        var preview = tab.Preview;
+        var import = await tab.Save();
+        var replaced = await Describe();
+        await import!.Undo();
 
         Assert.Contains("Removed from Extra: ", preview, StringComparison.Ordinal);
         Assert.Contains("Removed: Written later.", preview, StringComparison.Ordinal);
-        Assert.Equal(title, (await Sets.Find(member.Id, team, set, Cancel))!.Title);
-        var source = (await Items.Find(member.Id, team, own, Cancel))!.LatestSource;
-        Assert.Equal(choice == "Cancel", source.Contains("Written later.", StringComparison.Ordinal));
+        Assert.Equal(("Senior *backend* engineer", 2, false), replaced);
+        Assert.Equal(("Newer", 3, true), await Describe());
+
+        async Task<(string Title, int Sections, bool HasEdit)> Describe()
+        {
+            var stored = (await Sets.Find(member.Id, team, set, Cancel))!;
+            var source = (await Items.Find(member.Id, team, own, Cancel))!.LatestSource;
+            return (stored.Title, stored.Draft.Sections.Length, source.Contains("later.", StringComparison.Ordinal));
+        }
+    }
+
+    [Fact]
+    public async Task Undo_removes_a_set_that_its_file_added_along_with_its_questions()
+    {
+        var (member, team, _, set) = await Team();
+        var other = Guid.Parse((await member.CreatesTeam()).Split('/')[^1]);
+        await using var tab = new ImportTab(app.Services, member.Id, other);
+        await tab.Upload((await Folders.Export(member.Id, team, set, Cancel))!, "set.zip");
+
+        Assert.Equal("Import undone.", await (await tab.Save())!.Undo());
+
+        Assert.Empty((await Sets.ListForTeam(member.Id, other, Cancel))!);
+        Assert.Empty((await Items.ListForTeam(member.Id, other, Cancel))!);
+    }
+
+    [Fact]
+    public async Task A_retired_question_is_not_downloaded_and_an_older_file_does_not_bring_it_back()
+    {
+        var (member, team, own, set) = await Team();
+        var files = await Download(member, team, set);
+        var question = (await Items.Find(member.Id, team, own, Cancel))!.Question;
+        await app.Services.GetRequiredService<ItemBatches>().Retire(member.Id, team, [question], Cancel);
+
+        var later = await Download(member, team, set);
+        await Import(member, team, Zip(files.SetItem(SetMarkdown.GetPath(own), $"{question.Source}\nEdited.\n")));
+
+        Assert.Equal([SetMarkdown.FileName], later.Keys);
+        Assert.DoesNotContain(own, later[SetMarkdown.FileName], StringComparison.Ordinal);
+        Assert.Equal(ItemState.Retired, Assert.Single((await Items.ListForTeam(member.Id, team, Cancel))!).State);
     }
 
     [Fact]
@@ -176,17 +213,28 @@ public sealed class SetFolderTests(SmallApp app)
     {
         var (member, team, own, set) = await Team();
         var zip = (await Folders.Export(member.Id, team, set, Cancel))!;
-        await Sets.Save(member.Id, team, set, "Renamed", SetDefinition.Empty, Cancel);
         await using var tab = new ImportTab(app.Services, member.Id, team);
-        var upload = tab.Upload(zip, "set.zip");
-        tab.Dialogs.WaitForElement(".mud-dialog");
+        await tab.Upload(zip, "set.zip");
 
         await AddRowAndEdit(member, team, own, set);
-        await tab.ClickInDialog("Replace");
-        await upload;
 
-        Assert.Contains("changed since", tab.Problems[1], StringComparison.Ordinal);
+        Assert.Null(await tab.Save());
+        Assert.StartsWith("Someone changed the set", tab.Problems[1], StringComparison.Ordinal);
+        Assert.Contains("Removed from Extra: ", tab.Preview, StringComparison.Ordinal);
         Assert.Equal("Newer", (await Sets.Find(member.Id, team, set, Cancel))!.Title);
+    }
+
+    [Fact]
+    public void A_draw_whose_total_does_not_divide_evenly_is_written_as_that_total()
+    {
+        var draw = new DrawnPart(3, "replication", 1, 5) { Points = 10.0 / 3, Minutes = 1 };
+        var set = new SetDefinition([new SetSection("Core", 1, 30, IsShuffled: false, [draw])], []);
+        var labels = new SetPartLabels(app.Services.GetRequiredService<QuestionBank>(), []);
+
+        var text = new SetMarkdown(null, "Senior", set).Serialize(labels);
+
+        Assert.Matches(@"1 point each\n\n.*; 10 points in all; 1 minute\n", text);
+        Assert.Equal(draw, SetMarkdownParser.Parse(text).Set!.Set.Sections[0].Parts[0]);
     }
 
     private static byte[] Zip(IEnumerable<KeyValuePair<string, string>> files)
@@ -196,8 +244,15 @@ public sealed class SetFolderTests(SmallApp app)
         return zip.ToArray();
     }
 
-    private Task<FolderImportResult> Import(Member member, Guid team, byte[] zip, Guid? openSet = null) =>
-        Folders.Import(member.Id, team, zip, openSet, confirm: _ => Task.FromResult(true), Cancel);
+    private async Task<AddedImport> Import(Member member, Guid team, byte[] zip, Guid? openSet = null)
+    {
+        await using var tab = new ImportTab(app.Services, member.Id, team, openSet);
+        await tab.Upload(zip, "set.zip");
+        return await tab.Save() ?? throw new InvalidOperationException(tab.Preview);
+    }
+
+    private async Task<ImmutableSortedDictionary<string, string>> Download(Member member, Guid team, Guid set) =>
+        MarkdownFolder.Read(new MemoryStream((await Folders.Export(member.Id, team, set, Cancel))!), "set.md").Files;
 
     private async Task AddRowAndEdit(Member member, Guid team, string own, Guid set)
     {

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Data.Model;
+using Interview.Data.Teams.Sets;
 
 namespace Interview.Data.Teams.Items;
 
@@ -21,6 +22,8 @@ public sealed class ItemImport
 
     /// <summary>The number of existing questions that changed.</summary>
     public int UpdatedCount => Changes.Length - AddedCount;
+
+    internal SavedSet? Set { get; init; }
 
     internal Guid TeamId { get; }
 

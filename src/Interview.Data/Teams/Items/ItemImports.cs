@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Interview.Data.Code;
 using Interview.Data.Model;
 using Interview.Data.Questions;
+using Interview.Data.Teams.Sets;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Items;
@@ -15,11 +16,15 @@ public sealed class ItemImports(TeamAuthorizer authorizer, ExerciseProofs proofs
 
     /// <summary>Updates questions, and adds those that the team doesn't have yet.</summary>
     /// <param name="fileName">The name of the file, or null for pasted text.</param>
+    /// <param name="importedSet">
+    /// The set that comes with the questions, if any. It names them by their edits' IDs.
+    /// </param>
     public async Task<TeamResult<ItemImport>> Save(
         Guid user,
         Guid teamId,
         string? fileName,
         ImmutableArray<ItemEdit> edits,
+        ImportedSet? importedSet = null,
         CancellationToken cancel = default)
     {
         if (!await proofs.AreValid(user, edits.Select(edit => edit.Question), cancel))
@@ -29,10 +34,12 @@ public sealed class ItemImports(TeamAuthorizer authorizer, ExerciseProofs proofs
 
         var comment = fileName is { Length: <= MaxFileNameLength } ? FileCommentPrefix + fileName : "";
         return await authorizer.Write(
-            user, teamId, TeamRight.Curate, work => Save(work, edits, comment), cancel);
+            user, teamId, TeamRight.Curate, work => Save(work, edits, importedSet, comment), cancel);
     }
 
-    /// <summary>Restores the updated questions and removes the added ones, unless any has changed since.</summary>
+    /// <summary>
+    /// Restores what an import updated and removes what it added, unless any of it has changed since.
+    /// </summary>
     /// <returns>The number of added questions that were retired instead, because they're already in use.</returns>
     public Task<TeamResult<int>> Undo(
         Guid user, Guid teamId, ItemImport import, CancellationToken cancel = default) =>
@@ -58,9 +65,14 @@ public sealed class ItemImports(TeamAuthorizer authorizer, ExerciseProofs proofs
         comment.StartsWith(FileCommentPrefix, StringComparison.Ordinal) ? comment[FileCommentPrefix.Length..] : null;
 
     private async Task<TeamResult<ItemImport>> Save(
-        TeamContext work, ImmutableArray<ItemEdit> edits, string comment)
+        TeamContext work, ImmutableArray<ItemEdit> edits, ImportedSet? set, string comment)
     {
         await work.Lock();
+        if (set is not null && await SetImports.FindRefusal(work, set) is { } refusal)
+        {
+            return refusal;
+        }
+
         var previous = await TeamItems.QueryRows(work).AsNoTracking().ToDictionaryAsync(row => row.Id);
         var saved = await batches.Save(work, edits, comment);
         if (saved.Value is not { } ids)
@@ -81,7 +93,13 @@ public sealed class ItemImports(TeamAuthorizer authorizer, ExerciseProofs proofs
             }
         }
 
-        return new ItemImport(work.TeamId, ids, changes.ToImmutable());
+        var savedIds = edits.Zip(ids)
+            .ToDictionary(pair => pair.First.Question.Id, pair => pair.Second, StringComparer.Ordinal);
+        set = set?.MapQuestions(id => savedIds.GetValueOrDefault(id, id));
+        return new ItemImport(work.TeamId, ids, changes.ToImmutable())
+        {
+            Set = set is null ? null : await SetImports.Save(work, set, ids.Count),
+        };
     }
 
     private async Task<TeamResult<int>> Undo(TeamContext work, ItemImport import)
@@ -101,6 +119,16 @@ public sealed class ItemImports(TeamAuthorizer authorizer, ExerciseProofs proofs
         if (import.Changes.Any(change => rows[change.Key].IncompleteSource is not null))
         {
             return TeamOutcome.QuestionIncomplete;
+        }
+
+        if (import.Set is { } set)
+        {
+            if (!await SetImports.CanUndo(work, set))
+            {
+                return TeamOutcome.EditConflict;
+            }
+
+            await SetImports.Undo(work, set);
         }
 
         var restored = import.Changes.Select(change => change.Previous).OfType<OwnQuestionRow>().ToList();

@@ -1,87 +1,94 @@
 using System.Collections.Immutable;
-using Interview.Data.Code;
-using Interview.Data.Questions;
-using Interview.Data.Teams.Items;
-using Interview.Questions;
+using Interview.Data.Model;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Sets;
 
-/// <summary>Imports a team's question sets from files.</summary>
-public sealed class SetImports(TeamAuthorizer authorizer, ExerciseProofs proofs, TeamItems items, OwnQuestions own)
+/// <summary>Saves question sets that come from templates and files.</summary>
+public sealed class SetImports(TeamAuthorizer authorizer)
 {
-    /// <summary>Saves a set's draft and its questions atomically.</summary>
+    /// <summary>Adds a set that has no new questions.</summary>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    /// <returns>The id of the set.</returns>
-    public async Task<TeamResult<Guid>> Save(
-        Guid user, Guid teamId, ImportedSet imported, CancellationToken cancel = default)
-    {
-        if (!await proofs.AreValid(user, imported.Questions, cancel))
+    /// <returns>The ID of the set.</returns>
+    public Task<TeamResult<Guid>> Save(Guid user, Guid teamId, SetDraft imported, CancellationToken cancel = default) =>
+        authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Curate, async work =>
         {
-            return await authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
-        }
-
-        return await authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Curate, async work =>
-        {
-            if (!QuestionSets.IsValidTitle(imported.Title))
-            {
-                return TeamOutcome.InvalidTitle;
-            }
-
-            await work.Lock();
-            if (imported.Replaces is { } expected && !await IsUnchanged(work, imported.Set, expected))
-            {
-                return TeamOutcome.EditConflict;
-            }
-
-            var outcome = await items.Save(work, imported.Questions);
-            if (outcome != TeamOutcome.Succeeded)
-            {
-                return outcome;
-            }
-
-            var set = await UpdateOrAdd(work, imported);
-            await work.WriteAuditEntry(TeamAction.ImportedSet, set, $"{imported.Questions.Length}");
-            return set;
+            var set = new ImportedSet(imported);
+            return await FindRefusal(work, set) is { } refusal ? refusal : (await Save(work, set, questionCount: 0)).Id;
         }, cancel);
-    }
 
-    private static async Task<Guid> UpdateOrAdd(TeamContext work, ImportedSet imported)
+    internal static async Task<TeamOutcome?> FindRefusal(TeamContext work, ImportedSet set)
     {
-        if (imported.Set is { } set)
+        if (!QuestionSets.IsValidTitle(set.Draft.Title))
         {
-            var outcome = await QuestionSets.Update(work, set, imported.Title, imported.Draft);
-            if (outcome == TeamOutcome.Succeeded)
-            {
-                return set;
-            }
+            return TeamOutcome.InvalidTitle;
         }
 
-        return await QuestionSets.Add(work, imported.Title, imported.Draft);
+        var isCurrent = set.Replaces is not { } old || Has(await Find(work, old.Id), old.Title, old.Draft);
+        return isCurrent ? null : TeamOutcome.EditConflict;
     }
 
-    private async Task<bool> IsUnchanged(TeamContext work, Guid? set, ReplacedContent expected)
+    internal static async Task<SavedSet> Save(TeamContext work, ImportedSet set, int questionCount)
     {
-        var stored = await work.QuerySets().SingleOrDefaultAsync(row => row.Id == set);
-        var draft = stored is null ? null : new SetDraft(stored.Title, QuestionSets.ParseDraft(stored));
-        var keys = expected.Sources.Keys.Select(question => OwnQuestions.ParseKey(question)!.Value).ToList();
-        var rows = await TeamItems.QueryRows(work).Where(row => keys.Contains(row.Id)).ToListAsync();
-        var sources = rows.Select(row => row.IncompleteSource ?? own.ToQuestion(row)?.Source ?? "");
-        return SetMerge.AreEqual(draft, expected.Draft)
-            && sources.ToHashSet(StringComparer.Ordinal).SetEquals(expected.Sources.Values);
+        var (title, definition) = set.Draft;
+        var id = set.Replaces?.Id ?? await QuestionSets.Add(work, title, definition);
+        if (set.Replaces is not null && !Has(await Find(work, id), title, definition))
+        {
+            await QuestionSets.Update(work, id, title, definition);
+        }
+
+        await work.WriteAuditEntry(TeamAction.ImportedSet, id, $"{questionCount}");
+        return new SavedSet(id, set);
+    }
+
+    /// <summary>
+    /// Whether a set is as its import left it, and an added one hasn't been used or sent for approval.
+    /// </summary>
+    internal static async Task<bool> CanUndo(TeamContext work, SavedSet saved)
+    {
+        var row = await Find(work, saved.Id);
+        var isInUse = row is { IsInReview: true }
+            || await work.Db.SetVersions.AnyAsync(version => version.SetId == saved.Id);
+        return Has(row, saved.Set.Draft.Title, saved.Set.Draft.Definition)
+            && (saved.Set.Replaces is not null || !isInUse);
+    }
+
+    internal static Task Undo(TeamContext work, SavedSet saved) => saved.Set.Replaces is { } old
+        ? QuestionSets.Update(work, saved.Id, old.Title, old.Draft)
+        : QuestionSets.QuerySet(work, saved.Id).ExecuteDeleteAsync();
+
+    private static Task<QuestionSetRow?> Find(TeamContext work, Guid set) =>
+        QuestionSets.QuerySet(work, set).AsNoTracking().SingleOrDefaultAsync();
+
+    private static bool Has(QuestionSetRow? row, string title, SetDefinition definition) =>
+        row?.Title == title.Trim() && SetMerge.AreEqual(QuestionSets.ParseDraft(row), definition);
+}
+
+/// <summary>A question set that comes with an import's questions.</summary>
+public sealed record ImportedSet(SetDraft Draft)
+{
+    /// <summary>The set that it replaces, as the member saw it. If that has changed since, nothing is saved.</summary>
+    public SetOverview? Replaces { get; init; }
+
+    /// <summary>Gives its questions other IDs, and leaves out those that get null.</summary>
+    public ImportedSet MapQuestions(Func<string, string?> getId)
+    {
+        var sections = Draft.Definition.Sections
+            .Select(section => section with { Parts = [.. section.Parts.Select(MapPart).OfType<SetPart>()] });
+        var groups = Draft.Definition.Apart.Select(group => group.Select(getId).OfType<string>().ToImmutableArray());
+        var definition = new SetDefinition([.. sections], [.. groups.Where(group => group.Length > 1)]);
+        return this with { Draft = Draft with { Definition = definition } };
+
+        SetPart? MapPart(SetPart part)
+        {
+            if (part is not FixedPart row)
+            {
+                return part;
+            }
+
+            return getId(row.Question) is { } id ? row with { Question = id } : null;
+        }
     }
 }
 
-/// <summary>A question set that comes from files.</summary>
-/// <param name="Set">The set whose draft it replaces; a team without such a set gets a new one.</param>
-/// <param name="Questions">The team's own questions that come with it, each once.</param>
-public sealed record ImportedSet(Guid? Set, string Title, SetDefinition Draft, ImmutableArray<Question> Questions)
-{
-    /// <summary>What the member has agreed to replace. If that has changed since, nothing is saved.</summary>
-    public ReplacedContent? Replaces { get; init; }
-}
-
-/// <summary>What a team has stored of an imported set.</summary>
-/// <param name="Draft">The set's draft, or null if the import adds a set.</param>
-/// <param name="Sources">The latest text of each question that the team already has, by its ID.</param>
-public sealed record ReplacedContent(SetDraft? Draft, ImmutableDictionary<string, string> Sources);
+internal sealed record SavedSet(Guid Id, ImportedSet Set);

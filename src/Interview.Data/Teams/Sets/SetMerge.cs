@@ -83,11 +83,18 @@ public sealed class SetMerge
             return MergeValue(basis, mine, theirs);
         }
 
-        return
-        [
-            .. theirs.Where(item => !Contains(removed, item)),
-            .. added.Where(item => !Contains(theirs, item)),
-        ];
+        var merged = theirs.Where(item => !Contains(removed, item)).ToList();
+        var endOfKept = mine.ToList().FindLastIndex(item => Contains(basis, item));
+        foreach (var (index, item) in mine.Index()
+            .Where(entry => Contains(added, entry.Item) && !Contains(theirs, entry.Item)))
+        {
+            // It goes after the item that it follows in my list. If they've changed that one, it keeps its position.
+            var previous = index == 0 ? -1 : merged.FindIndex(other => AreEqual(other, mine[index - 1]));
+            var position = previous >= 0 ? previous + 1 : Math.Min(index, merged.Count);
+            merged.Insert(index > endOfKept ? merged.Count : position, item);
+        }
+
+        return [.. merged];
     }
 
     private ImmutableArray<SetSection> MergeSections(

@@ -168,8 +168,7 @@ public sealed partial class InvitePage
     private async Task<string?> CopyTemplate()
     {
         DraftCleanupMiddleware.Keep(Context);
-        var copy = new ImportedSet(Set: null, _selection!.Draft.Title, _selection.Draft.Definition, Questions: []);
-        var set = await Imports.Save(User, Id, copy);
+        var set = await Imports.Save(User, Id, _selection!.Draft);
         return RedirectOrDescribe(set.Outcome, $"{TeamUrl}/sets/{set.Value}");
     }
 

@@ -41,6 +41,6 @@ internal sealed class SelectionSets(QuestionSets sets, SetImports imports)
         }
 
         var title = generatedSets.Count == 0 ? Title : $"{Title} {generatedSets.Count + 1}";
-        return await imports.Save(user, team, new ImportedSet(null, title, draft, []));
+        return await imports.Save(user, team, new SetDraft(title, draft));
     }
 }

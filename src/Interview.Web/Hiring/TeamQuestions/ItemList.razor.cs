@@ -71,7 +71,8 @@ public sealed partial class ItemList(
     {
         await Load();
         StateHasChanged();
-        var message = $"Saved {Numbers.Pluralize(added.Questions.Length, "question")}. {added.Import?.Note}";
+        var saved = added.Questions.IsEmpty ? "" : $"Saved {Numbers.Pluralize(added.Questions.Length, "question")}. ";
+        var message = saved + added.Import?.Note;
         if (added.Import is not { } import)
         {
             Snackbar.Add(message);

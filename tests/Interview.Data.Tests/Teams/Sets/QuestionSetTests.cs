@@ -5,6 +5,7 @@ using Interview.Data.Teams.Sets;
 using Interview.Data.Teams.Updates;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Shortcuts;
+using Interview.Questions;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Teams.Sets;
@@ -83,31 +84,34 @@ public abstract class QuestionSetTests(Database database)
     public async Task An_import_is_saved_whole_or_not_at_all()
     {
         var (team, other) = (await TestTeam.Create(database), await TestTeam.Create(database));
-        var imports = database.Services.GetRequiredService<SetImports>();
+        var imports = database.Services.GetRequiredService<ItemImports>();
         var questions = database.Own.NewIds().Take(2)
             .Select(id => database.Own.Parse(id, $"{id}: A question").Question!).ToList();
         Assert.Equal(
             TeamOutcome.Succeeded,
             await database.TeamItems.Save(other.Curator, other.Id, questions[1], Learner.Cancel));
-        var imported = new ImportedSet(null, "Senior", SetDefinition.Empty, [.. questions]);
+        var imported = new ImportedSet(new SetDraft("Senior", SetDefinition.Empty));
 
-        Assert.Equal(
-            TeamOutcome.NotFound, (await imports.Save(team.Curator, team.Id, imported, Learner.Cancel)).Outcome);
+        Assert.Equal(TeamOutcome.NotFound, (await Save(imported, questions)).Outcome);
         Assert.Empty((await database.TeamItems.ListForTeam(team.Viewer, team.Id, Learner.Cancel))!);
         Assert.Empty((await Sets.ListForTeam(team.Viewer, team.Id, Learner.Cancel))!);
 
-        var own = imported with { Questions = [questions[0]] };
-        var set = (await imports.Save(team.Curator, team.Id, own, Learner.Cancel)).Value;
-        var again = (await imports.Save(
-            team.Curator, team.Id, own with { Set = set, Title = "Staff" }, Learner.Cancel)).Value;
+        await Save(imported, [questions[0]]);
+        var stored = await database.Services.GetRequiredService<SetOverviews>()
+            .ListForTeam(team.Curator, team.Id, Learner.Cancel);
+        var renamed = new ImportedSet(new SetDraft("Staff", SetDefinition.Empty)) { Replaces = stored![0] };
+        await Save(renamed, [questions[0]]);
 
-        Assert.Equal(set, again);
+        Assert.Equal(TeamOutcome.EditConflict, (await Save(renamed, [])).Outcome);
         Assert.Equal("Staff", Assert.Single((await Sets.ListForTeam(team.Viewer, team.Id, Learner.Cancel))!).Title);
         var item = Assert.Single((await database.TeamItems.ListForTeam(team.Viewer, team.Id, Learner.Cancel))!);
         Assert.Equal((questions[0].Id, ItemState.Draft), (item.Question.Id, item.State));
         var log = (await database.Audit.ListPage(team.Owner, team.Id, page: 1, size: 50, Learner.Cancel))!;
         Assert.Equal(
             ["1", "1"], log.Where(entry => entry.Act == TeamAction.ImportedSet).Select(entry => entry.Detail));
+
+        Task<TeamResult<ItemImport>> Save(ImportedSet set, List<Question> added) => imports.Save(
+            team.Curator, team.Id, "set.zip", [.. added.Select(one => new ItemEdit(one, null))], set, Learner.Cancel);
     }
 
     /// <summary>A question of the bank that no other test edits.</summary>

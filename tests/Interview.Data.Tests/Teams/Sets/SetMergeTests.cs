@@ -46,6 +46,16 @@ public sealed class SetMergeTests
             [a with { Points = 3, Minutes = 5 }, b with { Points = 2 }, c], merge.Draft.Definition.Sections[0].Parts);
     }
 
+    [Fact]
+    public void Undoing_a_removal_puts_the_row_back_in_its_place_after_other_edits()
+    {
+        var (a, b, c) = (new FixedPart("a"), new FixedPart("b"), new FixedPart("c"));
+
+        var merge = SetMerge.Compute(basis: Rows(a, c), mine: Rows(a, b, c), theirs: Rows(a with { Points = 2 }, c));
+
+        Assert.Equal<SetPart>([a with { Points = 2 }, b, c], merge.Draft.Definition.Sections[0].Parts);
+    }
+
     private static SetDraft Rows(params SetPart[] parts) =>
         new("Senior", new SetDefinition([new SetSection("Core", 1, 30, IsShuffled: false, [.. parts])], []));
 

@@ -55,7 +55,8 @@ public abstract class RevisionTests(Database database)
         var edit = new ItemEdit(
             test.Team.Parse(Open, Written("New."), test.First.Question), (await test.FindItem()).Question.ContentHash);
 
-        var import = await test.Get<ItemImports>().Save(test.Team.Curator, test.Team.Id, "a.md", [edit], Cancel);
+        var import = await test.Get<ItemImports>()
+            .Save(test.Team.Curator, test.Team.Id, "a.md", [edit], cancel: Cancel);
         Assert.Equal("New.", await GetModelAnswer(test));
 
         await test.Get<ItemImports>().Undo(test.Team.Curator, test.Team.Id, import.Value!, Cancel);

@@ -50,7 +50,7 @@ internal sealed class Workspace : LivePage<SetWorkspace>
 
         var draft = new SetDefinition([new SetSection("Core", 1, 30, IsShuffled: false, [.. parts])], []);
         var set = await app.Services.GetRequiredService<SetImports>()
-            .Save(member.Id, team, new ImportedSet(null, "Senior", draft, []), Cancel);
+            .Save(member.Id, team, new SetDraft("Senior", draft), Cancel);
         return new Workspace(app, member, team, set.Value);
     }
 

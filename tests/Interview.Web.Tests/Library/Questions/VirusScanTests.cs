@@ -1,6 +1,5 @@
 using System.Net.Sockets;
 using System.Text;
-using Interview.Web.Hiring.Sets.Files;
 using Interview.Web.Tests.Hiring;
 using Interview.Web.Tests.Hosting;
 using Microsoft.AspNetCore.Hosting;
@@ -46,16 +45,11 @@ public sealed class VirusScanTests : IAsyncDisposable
         var member = await Member.Register(_app);
         var team = Guid.Parse((await member.CreatesTeam()).Split('/')[^1]);
 
-        var read = await _app.Services.GetRequiredService<SetFolders>().Import(
-            member.Id,
-            team,
-            Encoding.UTF8.GetBytes(ScanningServer.Virus),
-            openSet: null,
-            confirm: _ => Task.FromResult(true),
-            TestContext.Current.CancellationToken);
+        await using var tab = new ImportTab(_app.Services, member.Id, team);
 
-        Assert.Equal(
-            "Our virus scanner found a problem in this file, so you can't import it.", Assert.Single(read.Problems));
+        await tab.Upload(ScanningServer.Virus, "set.zip");
+
+        Assert.Contains("Our virus scanner found a problem in this file", tab.Preview, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -39,8 +39,18 @@ public sealed partial class AddDialog
 
     private int AddedMinutes => Draft.Picked.Concat(Draft.Pasted.Questions).Sum(RowDefaults.EstimateMinutes);
 
-    private string ButtonLabel =>
-        Request.Button ?? (Count == 0 ? "Add" : $"Add {Numbers.Pluralize(Count, "question")}");
+    private string ButtonLabel
+    {
+        get
+        {
+            if (Draft.Pasted.IsSet)
+            {
+                return "Import the set";
+            }
+
+            return Request.Button ?? (Count == 0 ? "Add" : $"Add {Numbers.Pluralize(Count, "question")}");
+        }
+    }
 
     /// <summary>Opens the dialog, and waits until it's closed.</summary>
     internal static async Task Show(IDialogService dialogs, AddRequest request, AddDraft draft, AddDialogTab tab)
@@ -121,14 +131,15 @@ public sealed partial class AddDialog
 
         var imported = import?.Questions ?? [];
         var questions = Draft.Picked.UnionBy(imported, question => question.Id, StringComparer.Ordinal).ToList();
-        if (questions.Count == 0)
+        var isSet = import is { IsSet: true };
+        if (questions.Count == 0 && !isSet)
         {
             _problem = import?.Note ?? "There's no question to add yet.";
             return false;
         }
 
         Draft.Picked.Clear();
-        await Request.Apply(new AddedQuestions([.. questions], imported.IsEmpty ? null : import));
+        await Request.Apply(new AddedQuestions([.. questions], imported.IsEmpty && !isSet ? null : import));
         return true;
     }
 }

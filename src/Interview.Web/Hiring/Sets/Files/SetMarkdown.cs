@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using Interview.Data.Questions;
 using Interview.Data.Teams.Sets;
+using Interview.Exchange;
 
 namespace Interview.Web.Hiring.Sets.Files;
 
@@ -12,13 +13,13 @@ namespace Interview.Web.Hiring.Sets.Files;
 internal sealed partial record SetMarkdown(Guid? Id, string Title, SetDefinition Set)
 {
     /// <summary>The name of the file.</summary>
-    public const string FileName = "set.md";
+    public const string FileName = MarkdownFolder.SetFileName;
 
     /// <summary>The heading for a group of mutually exclusive questions.</summary>
     public const string ExclusionHeading = "Never together";
 
     /// <summary>The folder with the team's own questions.</summary>
-    public const string QuestionsFolder = "questions/";
+    public const string QuestionsFolder = MarkdownFolder.QuestionsFolder;
 
     /// <summary>The extension of every file.</summary>
     public const string FileExtension = ".md";
@@ -39,7 +40,8 @@ internal sealed partial record SetMarkdown(Guid? Id, string Title, SetDefinition
         foreach (var section in Set.Sections)
         {
             text.Append(CultureInfo.InvariantCulture, $"\n## {Escape(section.Title)}\n\n")
-                .Append(CultureInfo.InvariantCulture, $"{section.Minutes} minutes, {section.Points} points each")
+                .Append(Format(section.Minutes, "minute")).Append(", ")
+                .Append(Format(section.Points, "point")).Append(" each")
                 .Append(section.IsShuffled ? ", shuffled\n\n" : "\n\n")
                 .AppendJoin("", section.Parts.Select(part => $"- {FormatPart(part, labels)}{FormatWorth(part)}\n"));
         }
@@ -67,21 +69,28 @@ internal sealed partial record SetMarkdown(Guid? Id, string Title, SetDefinition
         _ => "",
     };
 
-    private static string FormatWorth(SetPart part)
+    private static string FormatWorth(SetPart part) =>
+        FormatAmount(part, part.Points, "point") + FormatAmount(part, part.Minutes, "minute");
+
+    /// <summary>A draw of three that's worth 10 points has no short number for each of its questions.</summary>
+    private static string FormatAmount(SetPart part, double? amount, string unit)
     {
-        var text = "";
-        if (part.Points is { } points)
+        if (amount is not { } each)
         {
-            text += string.Create(CultureInfo.InvariantCulture, $"; {points} points");
+            return "";
         }
 
-        if (part.Minutes is { } minutes)
+        if (part is DrawnPart { Count: > 1 and var count } && !Math.Round(each, 2).Equals(each)
+            && Math.Round(each * count, 2) is var total && (total / count).Equals(each))
         {
-            text += string.Create(CultureInfo.InvariantCulture, $"; {minutes} minutes");
+            return $"; {Format(total, unit)} in all";
         }
 
-        return text;
+        return $"; {Format(each, unit)}";
     }
+
+    private static string Format(double amount, string unit) =>
+        string.Create(CultureInfo.InvariantCulture, $"{amount} {unit}{(amount is 1 ? "" : "s")}");
 
     private static string FormatTopicDraw(DrawnPart draw)
     {

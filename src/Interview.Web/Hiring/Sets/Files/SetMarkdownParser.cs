@@ -146,14 +146,24 @@ internal sealed partial class SetMarkdownParser
         }
 
         SetPart part = draw.Success ? ParseDraw(draw) : new FixedPart(question);
-        part = part with { Points = ParseAmount(worth, "points"), Minutes = ParseAmount(worth, "minutes") };
+        var count = Math.Max(1, (part as DrawnPart)?.Count ?? 1);
+        part = part with { Points = ParseAmount(
+            worth, "points", count), Minutes = ParseAmount(worth, "minutes", count) };
         var section = _sections[^1];
         _sections[^1] = section with { Parts = section.Parts.Add(part) };
         return null;
     }
 
-    private static double? ParseAmount(Match worth, string name) =>
-        worth.Groups[name].Success ? double.Parse(worth.Groups[name].ValueSpan, CultureInfo.InvariantCulture) : null;
+    private static double? ParseAmount(Match worth, string name, int count)
+    {
+        if (!worth.Groups[name].Success)
+        {
+            return null;
+        }
+
+        var amount = double.Parse(worth.Groups[name].ValueSpan, CultureInfo.InvariantCulture);
+        return worth.Groups[$"{name}InAll"].Success ? amount / count : amount;
+    }
 
     private static bool IsQuestionId(string text) =>
         IdRegex().IsMatch(text) && !text.EndsWith(SetMarkdown.FileExtension, StringComparison.Ordinal);
@@ -194,7 +204,8 @@ internal sealed partial class SetMarkdownParser
     private static partial Regex DrawRegex();
 
     [GeneratedRegex(
-        @"(; (?<points>[0-9]{1,9}(\.[0-9]+)?) points?)?(; (?<minutes>[0-9]{1,9}(\.[0-9]+)?) minutes?)?$",
+        @"(; (?<points>[0-9]{1,9}(\.[0-9]+)?) points?(?<pointsInAll> in all)?)?"
+            + @"(; (?<minutes>[0-9]{1,9}(\.[0-9]+)?) minutes?(?<minutesInAll> in all)?)?$",
         RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
     private static partial Regex WorthRegex();
 

@@ -1,13 +1,12 @@
+using System.Collections.Immutable;
 using Interview.Data.Code;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Members;
-using Interview.Exchange;
+using Interview.Data.Teams.Sets;
 using Interview.Playback.Formatting;
-using Interview.Web.Hiring.Sets.Files;
 using Interview.Web.Library.Questions.Imports;
 using Microsoft.AspNetCore.Components;
-using MudBlazor;
 
 namespace Interview.Web.Hiring.Sets.Importing;
 
@@ -30,12 +29,6 @@ public sealed partial class ImportPanel
 
     [Inject] private ExerciseProofs Proofs { get; set; } = null!;
 
-    [Inject] private SetFolders Folders { get; set; } = null!;
-
-    [Inject] private NavigationManager Navigation { get; set; } = null!;
-
-    [Inject] private IDialogService Dialogs { get; set; } = null!;
-
     /// <summary>Saves the draft's questions. After a refusal, it returns null, and the panel says why.</summary>
     public async Task<AddedImport?> Save()
     {
@@ -43,6 +36,13 @@ public sealed partial class ImportPanel
         await _editor.Submit(async () => added = await SaveSelection(Draft.Session.Preview));
         return added;
     }
+
+    /// <inheritdoc/>
+    protected override void OnParametersSet() => Draft.Session.FindSet = preview =>
+        SetImportPlan.Create(preview, SetId) is { } plan ? plan.Set?.Replaces?.Id ?? Guid.Empty : SetId;
+
+    private static string DescribeSet(ImportedSet set) =>
+        set.Replaces is null ? $"Added the set “{set.Draft.Title}”." : $"Replaced the set “{set.Replaces.Title}”.";
 
     private static string? DescribeRest(ImportPreview? preview) => preview switch
     {
@@ -54,37 +54,72 @@ public sealed partial class ImportPanel
 
     private async Task<AddedImport?> SaveSelection(ImportPreview? preview)
     {
-        if (preview is null || preview.Questions.IsEmpty)
+        var plan = SetImportPlan.Create(preview, SetId);
+        if (preview is null || (preview.Questions.IsEmpty && plan is null))
         {
             return new AddedImport([], DescribeRest(preview), () => Task.FromResult(""));
         }
 
-        var faults = await Proofs.DescribeFaults(User, preview.Questions, CancellationToken.None);
-        if (!faults.IsEmpty)
+        if (await FindProblem(preview, plan) is { } problem)
         {
-            Refuse(faults[0]);
+            Refuse(problem);
             return null;
         }
 
-        var rows = preview.SelectedRows.ToList();
         var fileName = preview.File.Name == ImportFile.PastedName ? null : preview.File.Name;
-        var result = await Imports.Save(User, Team.Id, fileName, preview.ListEdits());
+        var result = await Imports.Save(User, Team.Id, fileName, preview.ListEdits(), plan?.Set);
         if (result.Value is not { } import)
         {
             Draft.Session.IsStale = true;
+            var changed = plan is null ? "one of these questions" : "the set or one of its questions";
             Refuse(result.Outcome == TeamOutcome.EditConflict
-                ? "Someone changed one of these questions. Check the updated preview."
+                ? $"Someone changed {changed}. Check the updated preview."
                 : TeamRefusals.DescribeForTeam(result.Outcome));
             return null;
         }
 
-        Draft.Session.MarkAdded(rows);
-        var questions = rows.Zip(import.Ids, (row, id) => row.Question with { Id = id });
-        var note = string.Join(' ', ListNotes(import, preview));
-        return new AddedImport([.. questions], note.Length > 0 ? note : null, () => Undo(import, rows));
+        return Finish(preview, import, plan?.Set);
     }
 
-    private IEnumerable<string> ListNotes(ItemImport import, ImportPreview preview)
+    private async Task<string?> FindProblem(ImportPreview preview, SetImportPlan? plan)
+    {
+        if (plan is { Problems: [var problem, ..] })
+        {
+            return problem;
+        }
+
+        // Saving the set without it would look as if the edit had arrived.
+        if (plan is not null && preview.Rows.Any(row => row.NeedsScope && !row.Choice.IsSkipped))
+        {
+            return "Choose which sets get each changed question.";
+        }
+
+        return (await Proofs.DescribeFaults(User, preview.Questions, CancellationToken.None)).FirstOrDefault();
+    }
+
+    private AddedImport Finish(ImportPreview preview, ItemImport import, ImportedSet? set)
+    {
+        var rows = preview.SelectedRows.ToList();
+        Draft.Session.MarkAdded(rows);
+        var note = string.Join(' ', ListNotes(import, preview));
+        if (set is not null)
+        {
+            Draft.Session.Clear();
+            var message = $"{DescribeSet(set)} {string.Join(' ', ListNotes(import, preview: null))}".TrimEnd();
+            return new AddedImport([], message, () => Undo(import, rows)) { IsSet = true };
+        }
+
+        var saved = rows.Zip(import.Ids, (row, id) => (Row: row, Question: row.Question with { Id = id })).ToList();
+        return new AddedImport(
+            [.. saved.Select(pair => pair.Question)], note.Length > 0 ? note : null, () => Undo(import, rows))
+        {
+            Copies = saved.Where(pair => pair.Row.IsCopy)
+                .ToImmutableDictionary(
+                    pair => pair.Row.Match!.Existing.Id, pair => pair.Question.Id, StringComparer.Ordinal),
+        };
+    }
+
+    private IEnumerable<string> ListNotes(ItemImport import, ImportPreview? preview)
     {
         if (import.UpdatedCount > 0)
         {
@@ -114,7 +149,7 @@ public sealed partial class ImportPanel
         if (!result.Succeeded)
         {
             return result.Outcome == TeamOutcome.EditConflict
-                ? "The import wasn't undone, because one of its questions has changed since."
+                ? "The import wasn't undone, because some of it has been changed or used since."
                 : TeamRefusals.DescribeForTeam(result.Outcome);
         }
 
@@ -124,28 +159,5 @@ public sealed partial class ImportPanel
             : $"Import undone. We retired {Numbers.Pluralize(result.Value, "question")} that had already been used.";
     }
 
-    private async Task<bool> TryImportSet(byte[] file)
-    {
-        if (!FormatDetector.ContainsEntry(file, SetMarkdown.FileName))
-        {
-            return false;
-        }
-
-        var result = await Folders.Import(User, Team.Id, file, SetId, Confirm, CancellationToken.None);
-        if (result.Set is { } set)
-        {
-            // It may be the set that's open, which has to load again.
-            Navigation.NavigateTo($"/teams/{Team.Id}/sets/{set}", forceLoad: true);
-        }
-        else if (!result.Problems.IsEmpty)
-        {
-            Refuse(result.Problems.Take(SetFolders.MaxQuestions));
-        }
-
-        return true;
-
-        Task<bool> Confirm(SetReplacement replacement) => ReplaceSetDialog.Confirm(Dialogs, replacement);
-    }
-
-    private void Refuse(params IEnumerable<string> reasons) => _editor.Problems = ["Nothing was imported.", .. reasons];
+    private void Refuse(string reason) => _editor.Problems = ["Nothing was imported.", reason];
 }

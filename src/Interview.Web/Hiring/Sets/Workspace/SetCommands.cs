@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Interview.Data.Teams.Sets;
 using Interview.Playback.Formatting;
 using Interview.Questions;
@@ -35,10 +36,16 @@ internal sealed class SetCommands(
 
         async Task Apply(AddedQuestions added)
         {
+            if (added.Import is { IsSet: true })
+            {
+                await Append(added);
+                return;
+            }
+
             await state.ReloadQuestions();
             var parts = ListNewParts(added).Select(part => part with { Points = row.Points });
             var set = FindAgain(row) is { } current ? state.Set.Replace(current, parts) : state.Set.Append(parts);
-            await ChangeWithUndo(set, $"Replaced. {added.Import?.Note}");
+            await ChangeWithUndo(set, $"Replaced. {added.Import?.Note}", added.Import?.Undo);
         }
     }
 
@@ -153,8 +160,7 @@ internal sealed class SetCommands(
             await state.Change(merge.Draft);
             if (undoMore is not null)
             {
-                snackbar.Add(await undoMore());
-                await state.Reload();
+                await UndoImport(undoMore);
             }
         }
     }
@@ -176,7 +182,15 @@ internal sealed class SetCommands(
     {
         // An import can update the question that's open.
         await (added.Import is null ? state.ReloadQuestions() : state.Reload());
-        var parts = ListNewParts(added);
+        if (added is { Import.IsSet: true, Questions.IsEmpty: true })
+        {
+            snackbar.OfferUndo(added.Import.Note!, () => UndoImport(added.Import.Undo));
+            return;
+        }
+
+        var set = UseCopies(added.Import?.Copies ?? []);
+        var parts = added.Questions.Where(question => !set.HasFixedQuestion(question)).Select(RowDefaults.CreatePart)
+            .ToList();
         var fitting = parts.Take(SelectionSets.MaxQuestions - state.Set.Questions).ToList();
         var message = $"Added {Numbers.Pluralize(fitting.Count, "question")}. {added.Import?.Note}";
         if (fitting.Count < parts.Count)
@@ -184,8 +198,19 @@ internal sealed class SetCommands(
             message += $" A set can ask up to {SelectionSets.MaxQuestions}. You can find the rest under Bank.";
         }
 
-        await ChangeWithUndo(state.Set.Append(fitting), message, added.Import?.Undo);
+        await ChangeWithUndo(set.Append(fitting), message, added.Import?.Undo);
         await state.Select(selection => selection.Select(state.Rows.LastOrDefault()));
+    }
+
+    private SetDefinition UseCopies(ImmutableDictionary<string, string> copies) => state.Rows
+        .Where(row => row is { Part: FixedPart, Question: not null } && copies.ContainsKey(row.Key))
+        .Aggregate(state.Set, (set, row) => set.ReplaceWithCopy(row, copies[row.Key]));
+
+    private async Task UndoImport(Func<Task<string>> undo)
+    {
+        await state.Flush();
+        snackbar.Add(await undo());
+        await state.Reload();
     }
 
     private async Task AddDraw(DrawnPart draw)

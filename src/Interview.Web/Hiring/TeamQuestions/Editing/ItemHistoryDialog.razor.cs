@@ -11,19 +11,24 @@ namespace Interview.Web.Hiring.TeamQuestions.Editing;
 public sealed partial class ItemHistoryDialog(TeamItems items, ItemHistories histories)
 {
     private IReadOnlyDictionary<string, string> _texts = new Dictionary<string, string>(StringComparer.Ordinal);
+    private TeamItem? _latest;
     private string? _problem;
+    private string? _readHash;
     private string _comment = "";
 
     [Parameter, EditorRequired] public required Team Team { get; set; }
 
     [Parameter, EditorRequired] public Guid User { get; set; }
 
-    [Parameter, EditorRequired] public required TeamItem Item { get; set; }
+    /// <summary>The question as its page has it, which may lack a colleague's newest edit.</summary>
+    [Parameter, EditorRequired] public required TeamItem Opened { get; set; }
 
     /// <summary>Whether other sets share the question, so that the editor asks before it restores a text.</summary>
     [Parameter] public bool NeedsScope { get; set; }
 
     [CascadingParameter] private IMudDialogInstance Dialog { get; set; } = null!;
+
+    private TeamItem Item => _latest ?? Opened;
 
     private bool CanRestore => Team.Role.Allows(TeamRight.Curate) && Item.State != ItemState.Retired;
 
@@ -35,7 +40,7 @@ public sealed partial class ItemHistoryDialog(TeamItems items, ItemHistories his
         {
             [nameof(Team)] = team,
             [nameof(User)] = user,
-            [nameof(Item)] = item,
+            [nameof(Opened)] = item,
             [nameof(NeedsScope)] = needsScope,
         };
         var options = new DialogOptions { MaxWidth = MaxWidth.Small, FullWidth = true };
@@ -44,8 +49,7 @@ public sealed partial class ItemHistoryDialog(TeamItems items, ItemHistories his
     }
 
     /// <inheritdoc/>
-    protected override async Task OnInitializedAsync() =>
-        _texts = await histories.ListTexts(User, Team.Id, Item.Question.Id) ?? _texts;
+    protected override Task OnInitializedAsync() => Load();
 
     /// <summary>Leaves out the keys that say nothing about what's asked.</summary>
     private static string Summarize(string source)
@@ -53,6 +57,13 @@ public sealed partial class ItemHistoryDialog(TeamItems items, ItemHistories his
         var (keys, body) = FrontMatter.Split(source);
         var answer = keys?.Get("answer") is { Length: > 0 } key ? $"\n\nAnswer: {key}" : "";
         return $"{keys?.Get("title")}\n\n{body.Trim()}{answer}".Trim();
+    }
+
+    private async Task Load()
+    {
+        var latest = await items.Find(User, Team.Id, Opened.Question.Id);
+        _texts = await histories.ListTexts(User, Team.Id, Opened.Question.Id) ?? _texts;
+        _latest = latest;
     }
 
     private string? FindReviewedText()
@@ -70,13 +81,15 @@ public sealed partial class ItemHistoryDialog(TeamItems items, ItemHistories his
             return;
         }
 
-        Finish(await histories.Restore(User, Team.Id, Item.Question.Id, Item.LatestSource, written.ContentHash));
+        await Finish(await histories.Restore(User, Team.Id, Item.Question.Id, Item.LatestSource, written.ContentHash));
     }
 
+    // A step applies to the text that the member has read on the page.
     private async Task Apply(ItemStep step) =>
-        Finish(await items.ApplyStep(User, Team.Id, Item.Question.Id, Item.Question.ContentHash, step, _comment));
+        await Finish(await items.ApplyStep(
+            User, Team.Id, Item.Question.Id, _readHash ?? Opened.Question.ContentHash, step, _comment));
 
-    private void Finish(TeamOutcome outcome)
+    private async Task Finish(TeamOutcome outcome)
     {
         if (outcome == TeamOutcome.Succeeded)
         {
@@ -85,5 +98,7 @@ public sealed partial class ItemHistoryDialog(TeamItems items, ItemHistories his
         }
 
         _problem = TeamRefusals.DescribeForTeam(outcome);
+        await Load();
+        _readHash = Item.Question.ContentHash;
     }
 }

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Exchange.Items;
-using Interview.Exchange.MarkdownLists;
+using Interview.Exchange.FreeText;
 using Interview.Exchange.OwnMarkdown;
 using Interview.Questions;
 using Interview.Questions.Reading;
@@ -211,7 +211,7 @@ public sealed class QuestionForm
     private static string ToListItem(string line)
     {
         var continuesItem = line.Length == 0 || line.StartsWith("  ", StringComparison.Ordinal);
-        if (continuesItem || ListSyntax.BulletRegex().IsMatch(line))
+        if (continuesItem || TextSyntax.Bullet.IsMatch(line))
         {
             return line;
         }

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using Interview.Exchange;
-using Interview.Exchange.MarkdownLists;
+using Interview.Exchange.FreeText;
 using Interview.Exchange.Markup;
 using Interview.Questions;
 
@@ -45,7 +45,7 @@ internal sealed partial class QuestionFormRow
     public static string ToTypedLine(string line)
     {
         var typed = line is ['-', ' ', .. var text] ? Unescape(text) : line;
-        var givesSameLine = $"- {Escape(typed)}" == line && !ListSyntax.BulletRegex().IsMatch(typed);
+        var givesSameLine = $"- {Escape(typed)}" == line && !TextSyntax.Bullet.IsMatch(typed);
         return givesSameLine ? typed : line;
     }
 

@@ -1,7 +1,8 @@
 using System.Collections.Immutable;
 using System.Text.RegularExpressions;
 using Interview.Data.Teams.Items;
-using Interview.Exchange.MarkdownLists;
+using Interview.Data.Teams.Sets;
+using Interview.Exchange.FreeText;
 using Interview.Questions;
 
 namespace Interview.Web.Library.Questions.Imports;
@@ -11,6 +12,9 @@ internal sealed partial record ExistingQuestions(
     IReadOnlyList<TeamItem> Items, IReadOnlyDictionary<string, ItemOrigin> Origins)
 {
     public static ExistingQuestions None { get; } = new([], ImmutableDictionary<string, ItemOrigin>.Empty);
+
+    /// <summary>The team's question sets.</summary>
+    public IReadOnlyList<SetOverview> Sets { get; init; } = [];
 
     /// <summary>Lists the questions that no row has claimed.</summary>
     public IEnumerable<TeamItem> ListUnmatched(IEnumerable<ImportRow> rows)
@@ -26,7 +30,7 @@ internal sealed partial record ExistingQuestions(
         // A row that was skipped or hidden is still in the file.
         var unusedLines = new Lazy<HashSet<string>>(() => preview.Unused
             .SelectMany(text => text.Source.Text.Split('\n'))
-            .Select(line => ListMarker.Parse(line)?.Text ?? line)
+            .Select(line => TextSyntax.GetText(line))
             .ToHashSet(StringComparer.Ordinal));
         var idsInFile = preview.Rows.Select(row => row.Existing?.Id).OfType<string>()
             .ToHashSet(StringComparer.Ordinal);

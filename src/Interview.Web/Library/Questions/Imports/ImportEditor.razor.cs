@@ -10,6 +10,9 @@ namespace Interview.Web.Library.Questions.Imports;
 /// <summary>Shows an import's source beside its questions, and reads it again after each edit.</summary>
 public sealed partial class ImportEditor : IDisposable
 {
+    // Each split reads the rest of its question again, so a very long one takes another click.
+    private const int MaxRepeats = 200;
+
     private ElementReference _element;
     private DotNetObjectReference<ImportEditor>? _reference;
     private ImportSourceField? _field;
@@ -30,13 +33,13 @@ public sealed partial class ImportEditor : IDisposable
     /// <summary>The page of questions to start on, from 1.</summary>
     [Parameter] public int Page { get; set; } = 1;
 
-    /// <summary>Sees each upload first, and returns true if it has handled it.</summary>
-    [Parameter] public Func<byte[], Task<bool>>? TryHandleUpload { get; set; }
-
     [Parameter] public EventCallback Changed { get; set; }
 
     /// <summary>More help, for when there's no source yet.</summary>
-    [Parameter] public RenderFragment? ChildContent { get; set; }
+    [Parameter] public RenderFragment? Help { get; set; }
+
+    /// <summary>What else the import would change, above its questions.</summary>
+    [Parameter] public RenderFragment? Summary { get; set; }
 
     /// <summary>Why the last command was refused.</summary>
     internal IReadOnlyList<string> Problems { get; set; } = [];
@@ -85,8 +88,34 @@ public sealed partial class ImportEditor : IDisposable
     {
         // The source may have been read again since the click.
         var keys = rows.Select(row => row.Key).ToHashSet(StringComparer.Ordinal);
-        var current = Session.Preview?.Rows.Where(row => keys.Contains(row.Key)) ?? [];
+        var current = Session.Preview?.Rows.Where(row => keys.Contains(row.Key)).ToList() ?? [];
+        Session.LastChange = current is [var only] ? RepeatableChange.Create(only, change(only.Choice)) : null;
         Session.Choose(current, row => change(row.Choice), Parser);
+        return Task.CompletedTask;
+    });
+
+    internal Task Restore(ImportRow row) => Run(() =>
+    {
+        Session.Restore(row.Root, Parser);
+        return Task.CompletedTask;
+    });
+
+    /// <summary>Makes the last change to all other questions like it.</summary>
+    internal Task Repeat() => Run(() =>
+    {
+        var change = Session.LastChange;
+        Session.LastChange = null;
+        for (var round = 0; change is not null && round < (change.IsRecurring ? MaxRepeats : 1); round++)
+        {
+            var rows = change.ListRows(Session.Preview!);
+            if (rows.Count == 0)
+            {
+                break;
+            }
+
+            Session.Choose(rows, row => change.FindChoice(row)!, Parser);
+        }
+
         return Task.CompletedTask;
     });
 
@@ -211,7 +240,7 @@ public sealed partial class ImportEditor : IDisposable
 
         // A new input can take the same file again.
         _uploadCount++;
-        if (bytes is null || (TryHandleUpload is not null && await TryHandleUpload(bytes)))
+        if (bytes is null)
         {
             return;
         }

@@ -23,6 +23,8 @@ internal sealed class ImportMatcher(OwnQuestions parser, IEnumerable<TeamItem> i
 
     public void Match(IReadOnlyList<ImportRow> rows, CancellationToken cancel)
     {
+        // A question without a key isn't whole yet, so it's matched once it has one.
+        rows = [.. rows.Where(row => !row.LacksKey)];
         var active = _items.Where(item => item.State != ItemState.Retired).Select(item => item.Question).ToList();
         var retired = _items.Where(item => item.State == ItemState.Retired).Select(item => item.Question).ToList();
         MatchSame(rows, active, Update, cancel);
@@ -68,9 +70,11 @@ internal sealed class ImportMatcher(OwnQuestions parser, IEnumerable<TeamItem> i
         var byFirstLine = existing.ToLookup(GetFirstLine, StringComparer.Ordinal);
 
         // Exact copies go first, so that a row that was copied with its ID can't take the place of its original.
+        // In a set's folder, the original's path tells them apart.
+        var byId = existing.ToLookup(question => question.Id, StringComparer.Ordinal);
+        MatchEach(row => row.PathsInSet.Count > 0 ? byId[row.IdInFile ?? ""] : []);
         MatchBy(OwnQuestions.GetTextWithoutId, (_, _) => true);
         MatchBy(question => question.Prompt.Html + GetAnswers(question), (_, _) => true);
-        var byId = existing.ToLookup(question => question.Id, StringComparer.Ordinal);
         MatchEach(row => byId[row.IdInFile ?? ""]);
         MatchBy(question => question.Prompt.Html, ShareAtLeastHalfOfOptions);
 
@@ -157,6 +161,14 @@ internal sealed class ImportMatcher(OwnQuestions parser, IEnumerable<TeamItem> i
     private Question Merge(ImportRow row, Question match)
     {
         var imported = row.Original;
+
+        // A set's folder has the whole text of each question.
+        if (row.PathsInSet.Count > 0)
+        {
+            return parser.Parse(
+                match.Id, imported.Source.Replace(imported.Id, match.Id, StringComparison.Ordinal)).Question!;
+        }
+
         var converted = ListVersions(row, [match]).FirstOrDefault(version => version.Kind == match.Kind);
         if (converted is not null && !columnParts.Contains(ColumnParts.Kind))
         {

@@ -14,7 +14,7 @@ internal sealed record ImportPreview(ImportFile File, ImmutableArray<Note> Notes
 {
     private const int BytesPerQuestion = 2048;
     private const int BytesPerUnusedText = 256;
-    private const int TextsPerQuestion = 3;
+    private const int TextsPerQuestion = 4;
 
     /// <summary>The questions, in the order of the file.</summary>
     public ImmutableArray<ImportRow> Rows { get; init; } = [];
@@ -41,6 +41,9 @@ internal sealed record ImportPreview(ImportFile File, ImmutableArray<Note> Notes
 
     /// <summary>The keys and sections of a question that the file has a column for.</summary>
     public IReadOnlySet<string> ColumnParts { get; init; } = ImmutableHashSet<string>.Empty;
+
+    /// <summary>The text of the set's own file, if a team is importing a question set's zip file.</summary>
+    public string? SetText { get; init; }
 
     /// <summary>The questions that the team had when the file was read.</summary>
     public ExistingQuestions Existing { get; init; } = ExistingQuestions.None;

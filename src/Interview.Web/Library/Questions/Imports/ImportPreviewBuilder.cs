@@ -15,7 +15,7 @@ internal sealed class ImportPreviewBuilder(OwnQuestions parser, ImportFile file,
     private readonly List<ImportRow> _rows = [];
     private readonly List<UnusedText> _unused = [];
     private readonly List<Note> _notes = [.. import.Notes];
-    private readonly HashSet<string> _seenHashes = [with(StringComparer.Ordinal)];
+    private readonly Dictionary<string, ImportRow> _rowsByHash = [with(StringComparer.Ordinal)];
 
     public ImportPreview Build(CancellationToken cancel)
     {
@@ -32,8 +32,10 @@ internal sealed class ImportPreviewBuilder(OwnQuestions parser, ImportFile file,
         var notes = _notes.Except(_unused.Select(text => text.Note).OfType<Note>())
             .Where(note => note != import.Problem)
             .OrderBy(note => note.Line);
-        return new ImportPreview(file, [.. notes], _rows.Count == 0 ? DescribeProblem() : null)
+        var setText = file.Team is null ? null : import.SetText;
+        return new ImportPreview(file, [.. notes], _rows.Count == 0 && setText is null ? DescribeProblem() : null)
         {
+            SetText = setText,
             Rows = [.. _rows],
             Unused = [.. _unused],
             Pictures = import.Pictures,
@@ -55,42 +57,48 @@ internal sealed class ImportPreviewBuilder(OwnQuestions parser, ImportFile file,
 
     private void AddQuestion(ImportedFile imported, string id)
     {
-        var parsed = parser.Parse(id, imported.WithId(id).Text);
+        var parsed = parser.Parse(id, imported.Fixable is { LacksKey: true } unkeyed
+            ? unkeyed.WriteForPreview(id)
+            : imported.WithId(id).Text);
         if (file.Team is null)
         {
             parsed = AdaptForLearner(parsed, id);
         }
 
-        if (parsed.Question is { } question)
+        if (parsed.Question is not { } question)
         {
-            var hash = ComputeHash(question);
-            var isFirstCopy = _seenHashes.Add(hash);
-            if (isFirstCopy)
-            {
-                _rows.Add(new ImportRow(question, hash)
-                {
-                    IdInFile = $"{OwnQuestions.Module}/{imported.Name}",
-                    Line = imported.Line,
-                    Warning = imported.Warning?.Message,
-                    Corrected = ParseCorrection(imported, id),
-                });
-                return;
-            }
+            AddSkipped(imported, $"{parsed.Problem} {parsed.Advice}".TrimEnd());
+            return;
         }
 
-        AddSkipped(imported, parsed.Problem ?? "It repeats an earlier question.");
-    }
+        var hash = ComputeHash(question) + (imported.Fixable is { LacksKey: true } ? "-unkeyed" : "");
+        var row = new ImportRow(question, hash)
+        {
+            IdInFile = $"{OwnQuestions.Module}/{imported.Name}",
+            Line = imported.Line,
+            Doubts = imported.Doubts,
+            Fixable = imported.Fixable,
+        };
+        if (_rowsByHash.TryAdd(hash, row))
+        {
+            _rows.Add(row);
+        }
+        else
+        {
+            AddSkipped(imported, "It repeats an earlier question.");
+        }
 
-    private Question? ParseCorrection(ImportedFile imported, string id)
-    {
-        var text = imported.Warning is null ? imported.WithSplitRubric : imported.Warning.Corrected;
-        return text is null ? null : parser.Parse(id, QuestionSource.SetField(text, "id", id)).Question;
+        if (imported.PathInSet is { } path)
+        {
+            _rowsByHash[hash].PathsInSet.Add(path);
+        }
     }
 
     private void AddSkipped(ImportedFile imported, string reason)
     {
         var note = new Note(imported.Line, $"“{imported.Name.Replace('-', ' ')}” was skipped. {reason}");
-        var source = new SourceText(imported.Line, QuestionSource.GetBody(imported.Text));
+        var source = new SourceText(
+            imported.Line, QuestionSource.GetBody(imported.Text)) { Location = imported.PathInSet };
         _notes.Add(note);
         _unused.Add(new UnusedText(source, UnusedReason.ForSkipped(reason), _rows.Count) { Note = note });
     }

@@ -16,9 +16,10 @@ public sealed partial class ImportResults
     /// <inheritdoc/>
     protected override void OnInitialized() => _page = Editor.Page;
 
-    /// <summary>Questions with a warning come first, and stay there once it's resolved.</summary>
-    private static List<ImportRow> ListRows(ImportPreview preview) =>
-        [.. preview.Rows.Where(row => !row.Choice.IsAdded).OrderBy(row => row.Warning is null)];
+    /// <summary>Questions that need a decision come first, and stay there once it's made.</summary>
+    private static List<ImportRow> ListRows(ImportPreview preview) => [.. preview.Rows
+        .Where(row => !row.Choice.IsAdded)
+        .OrderBy(row => row.Root.Doubts.IsEmpty && !(row.Parent is null && (row.IsChanged || row.IsCopy)))];
 
     private static IEnumerable<string> ListWarnings(ImportPreview preview)
     {

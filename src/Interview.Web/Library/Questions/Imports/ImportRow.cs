@@ -1,3 +1,7 @@
+using System.Collections.Immutable;
+using Interview.Data.Teams.Sets;
+using Interview.Exchange.Fixing;
+using Interview.Exchange.Items;
 using Interview.Questions;
 
 namespace Interview.Web.Library.Questions.Imports;
@@ -5,12 +9,11 @@ namespace Interview.Web.Library.Questions.Imports;
 /// <summary>A question that's about to be imported.</summary>
 public sealed class ImportRow
 {
-    private readonly Question _asRead;
-
     internal ImportRow(Question question, string key)
     {
-        _asRead = question;
+        Original = question;
         Key = key;
+        CardKey = key;
     }
 
     /// <summary>A hash of its content, which stays the same when the file is read again.</summary>
@@ -21,11 +24,28 @@ public sealed class ImportRow
 
     internal int Line { get; init; }
 
-    /// <summary>What seems wrong with its prompt, if anything.</summary>
-    internal string? Warning { get; init; }
+    /// <summary>The key of its card, which a fix doesn't change, so that the card keeps the focus.</summary>
+    internal string CardKey { get; init; }
 
-    /// <summary>The question with its answer out of the prompt or, without a warning, its rubric split.</summary>
-    internal Question? Corrected { get; init; }
+    /// <summary>The paths of its files, if it's from a set's folder.</summary>
+    internal List<string> PathsInSet { get; } = [];
+
+    internal ImmutableArray<Doubt> Doubts { get; init; } = [];
+
+    /// <summary>Null if it can't be corrected here, like a file in the bank's own format.</summary>
+    internal FixableQuestion? Fixable { get; init; }
+
+    /// <summary>The row whose fix gave this one, if any.</summary>
+    internal ImportRow? Parent { get; init; }
+
+    /// <summary>The row as it was read, before any fix.</summary>
+    internal ImportRow Root => Parent?.Root ?? this;
+
+    /// <summary>The team's sets, apart from the one that the import is for.</summary>
+    internal IReadOnlyList<SetOverview> OtherSets { get; set; } = [];
+
+    /// <summary>Whether the import is for one set, and not for the team's list of questions.</summary>
+    internal bool IsForOneSet { get; set; }
 
     internal ImportChoice Choice { get; set; } = new();
 
@@ -33,7 +53,7 @@ public sealed class ImportRow
     internal ImportMatch? Match { get; set; }
 
     /// <summary>The question before it's merged with its match.</summary>
-    internal Question Original => IsCorrected ? Corrected! : _asRead;
+    internal Question Original { get; }
 
     /// <summary>The team's question that importing this row updates, if any.</summary>
     internal Question? Existing => AcceptedMatch?.Existing;
@@ -41,11 +61,27 @@ public sealed class ImportRow
     /// <summary>The question as it would be saved.</summary>
     internal Question Question => AcceptedMatch?.Updated ?? Original;
 
-    internal bool IsCorrected => Choice.IsCorrected && Corrected is not null;
+    /// <summary>
+    /// Whether no option is correct yet. Then <see cref="Question"/> has a stand-in, which is never saved.
+    /// </summary>
+    internal bool LacksKey => Fixable is { LacksKey: true };
 
     internal bool IsRetired => Match is { IsRetired: true };
 
-    internal bool IsHeldBack => Warning is not null && !Choice.IsOverruled && !IsCorrected && !IsRetired;
+    /// <summary>
+    /// Whether it has doubts that still matter. A question that the team already has in this form has none.
+    /// </summary>
+    internal bool IsInDoubt =>
+        LacksKey || (!Doubts.IsEmpty && !Choice.IsOverruled && (Existing is null || IsChanged));
+
+    /// <summary>Whether it would change a question that other sets ask, and no one has said that it should.</summary>
+    internal bool NeedsScope =>
+        IsForOneSet && Choice.Replaces is null && IsChanged && OtherSets.Any(set => set.Draft.MayAsk(Existing!));
+
+    internal bool IsHeldBack => (IsInDoubt || NeedsScope) && !IsRetired && !Choice.IsAdded;
+
+    /// <summary>Whether it's added as a copy of the same question, which stays as it is.</summary>
+    internal bool IsCopy => IsSuggestion && Match!.IsSame;
 
     internal bool CanBeSelected => !IsHeldBack && !IsRetired && !Choice.IsAdded;
 
@@ -64,6 +100,19 @@ public sealed class ImportRow
         { Existing: null } => "New",
         _ => "Unchanged",
     };
+
+    /// <summary>Lists the titles of the other sets that would ask something else afterward.</summary>
+    internal List<string> ListChangedSets()
+    {
+        if (Existing is not null && !IsChanged)
+        {
+            return [];
+        }
+
+        return [.. OtherSets
+            .Where(set => set.Draft.MayAsk(Question) || (Existing is not null && set.Draft.MayAsk(Existing)))
+            .Select(set => $"“{set.Title}”")];
+    }
 
     private ImportMatch? AcceptedMatch => Match is not null && (Choice.Replaces ?? Match.IsSame) ? Match : null;
 }

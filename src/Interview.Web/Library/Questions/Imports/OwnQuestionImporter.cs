@@ -1,5 +1,6 @@
 using Interview.Data.Questions;
 using Interview.Data.Teams.Items;
+using Interview.Data.Teams.Sets;
 using Interview.Exchange;
 using Interview.Exchange.Limits;
 using Interview.Web.Library.Questions.Own;
@@ -13,6 +14,7 @@ internal sealed class OwnQuestionImporter(
     OwnQuestions own,
     TeamItems items,
     ItemImports imports,
+    SetOverviews sets,
     VirusScanner scanner,
     ComputationScheduler scheduler,
     TimeProvider time) : IDisposable
@@ -103,13 +105,20 @@ internal sealed class OwnQuestionImporter(
 
         return new ExistingQuestions(
             await items.ListForTeam(file.Member, team, cancel) ?? [],
-            await imports.ListOrigins(file.Member, team, cancel) ?? ExistingQuestions.None.Origins);
+            await imports.ListOrigins(file.Member, team, cancel) ?? ExistingQuestions.None.Origins)
+        {
+            Sets = await sets.ListForTeam(file.Member, team, cancel) ?? [],
+        };
     }
 
     private ImportPreview Read(ImportFile file, ExistingQuestions existing, CancellationToken cancel)
     {
         var countLimit = new CountLimit(cancel);
-        var reader = new ImportReader(OwnQuestions.Module, Defaults, countLimit) { SheetOptions = file.SheetOptions };
+        var reader = new ImportReader(OwnQuestions.Module, Defaults, countLimit)
+        {
+            SheetOptions = file.SheetOptions,
+            IsForPreview = true,
+        };
         try
         {
             var validateImage = file.Team is null
