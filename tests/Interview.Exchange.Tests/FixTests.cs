@@ -23,6 +23,7 @@ public sealed class FixTests
         "1. Describe back-pressure. Bounded queues matter.", "Describe back-pressure.", "Bounded queues matter.")]
     [InlineData("1. Explain keys (store the first response).", "Explain keys.", "store the first response")]
     [InlineData("Question,Topic\nDescribe a lease. It ends.,Locks", "Describe a lease.", "It ends.")]
+    [InlineData("1. How do you decrement i? i--", "How do you decrement i?", "i--")]
     public void A_sentence_becomes_the_answer(string text, string prompt, string answer)
     {
         var question = Read(text);

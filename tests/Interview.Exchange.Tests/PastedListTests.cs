@@ -113,6 +113,21 @@ public sealed class PastedListTests
     public void A_star_that_may_be_text_or_a_bullet_holds_its_question(string options) =>
         Assert.NotEmpty(Assert.Single(Read($"1) Which?\n{options}").Files).Doubts);
 
+    [Theory]
+    [InlineData("A. C++\nB. Go\nC. Java\nAnswer: C++", "- [x] C++\n- [ ] Go\n- [ ] Java")]
+    [InlineData("- GET\n- OPTIONS\n- Solution\nAnswer: B", "- [ ] GET\n- [x] OPTIONS\n- [ ] Solution")]
+    [InlineData("Is <details> a tag?\nAnswer: .5", "\\<details> a tag?\n\n## Model answer\n\n.5")]
+    public void Text_that_looks_like_syntax_stays_text(string rest, string expected) =>
+        AssertImported($"1) Which?\n{rest}", expected);
+
+    [Theory]
+    [InlineData("A. Kafka\nB. Redis\nC. MySQL\nAnswer: A\nB) Redis (incorrect)")]
+    [InlineData("*A. Kafka\nB. Redis\nCorrect: B")]
+    [InlineData("A. Knuth\nB. Lamport\nC. Edsger D. Dijkstra\nAnswer: C")]
+    [InlineData("Name: Bob\nType: admin\nAnswer: It has no ID.")]
+    public void A_line_with_two_readings_holds_its_question(string rest) =>
+        Assert.NotEmpty(Assert.Single(Read($"1) Which?\n{rest}").Files).Doubts);
+
     [Fact]
     public void Several_options_can_be_marked() =>
         AssertImported("1) Which?\na) 2 (correct)\nb) 3 (correct)\nc) 4", "- [x] 2\n- [x] 3\n- [ ] 4");

@@ -58,7 +58,7 @@ public sealed class UnusedTextTests
     [InlineData("Expected output:\n\n1. Error\n2. Null", 3, 4)]
     [InlineData("1. Why lock?\n2. Why retry?\n3. Why shard?\n4. Why log?\nQueues -\n1. Backlogs\n2. Why ack?", 7, 5)]
     [InlineData("===>Why lock?\nans=>Races.", 1)]
-    [InlineData("## Question 1\nSort them.\n\n**Correct Answer Order:** B, A\n\nExplanation: Size.", 4)]
+    [InlineData("## Question 1\nWhich order?\n\n**Correct Answer Order:** B, A\n\nExplanation: Size.", 4)]
     [InlineData("## Question 1\nSort these:\n- 7\n- 3\n\nAnswer: 3, 7", 6)]
     [InlineData("<details><summary>Which of these ends?</summary>\n\n1. Mutex\n2. Lease\n</details>", 3)]
     [InlineData("## Why lock?\nRaces.\n## Why log?\nCrashes.\n\nMore at https://example.org", 6)]

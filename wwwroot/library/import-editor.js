@@ -122,12 +122,19 @@ function revealButtons({ target }) {
 function handleKey(event) {
   const choices = ".import-sentence, .import-options button";
   const { target, key } = event;
+  const card = target instanceof Element ? target.closest("article") : null;
+  const open = card?.querySelector(".import-sentence[aria-expanded=true]");
+  if (key === "Escape" && open instanceof HTMLElement) {
+    open.focus();
+    open.click();
+    event.stopPropagation(); // Otherwise, the dialog would close, too.
+  }
   if (!(target instanceof HTMLElement) || !target.matches(choices)) {
     return;
   }
   const step = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 }[key];
   if (step) {
-    const all = /** @type {HTMLElement[]} */ ([...(target.closest("article")?.querySelectorAll(choices) ?? [])]);
+    const all = /** @type {HTMLElement[]} */ ([...(card?.querySelectorAll(choices) ?? [])]);
     all[all.indexOf(target) + step]?.focus();
     event.preventDefault();
   } else if ((key === "Enter" || key === " ") && target.matches(".import-sentence")) {

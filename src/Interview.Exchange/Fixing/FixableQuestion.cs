@@ -25,6 +25,9 @@ public sealed partial class FixableQuestion
 
     public bool LacksKey => _item.LacksKey;
 
+    /// <summary>Whether its prompt says something like "Choose two".</summary>
+    public bool AsksForSeveral => PromptSyntax.KeyCount.IsMatch(_item.Prompt);
+
     /// <summary>
     /// The sentences of its prompt and its answer. A prompt with gaps has none, because it holds its key.
     /// </summary>
@@ -63,10 +66,10 @@ public sealed partial class FixableQuestion
     {
         var key = _item.Parts.Index().Where(part => part.Item.IsRight).Select(part => part.Index).ToHashSet();
         key.SymmetricExceptWith([fix.Position]);
-        IEnumerable<Item> items = fix.Kind switch
+        var items = fix.Kind switch
         {
-            FixKind.SetKey => [WithKey([fix.Position])],
-            FixKind.ToggleKey => [WithKey(key)],
+            FixKind.SetKey => [PromptCheck.CheckKeyCount(WithKey([fix.Position]))],
+            FixKind.ToggleKey => [PromptCheck.CheckKeyCount(WithKey(key))],
             FixKind.MakeAnswer => [Recheck(MoveToAnswer(fix.Position))],
             FixKind.MakePrompt => [Recheck(MoveToPrompt(fix.Position))],
             FixKind.Split => Split(fix.Position),
@@ -90,7 +93,7 @@ public sealed partial class FixableQuestion
     /// <summary>Moving text settles the doubts about it, unless the new prompt raises another.</summary>
     private static Item Recheck(Item item)
     {
-        var aboutKey = item.Doubts.RemoveAll(doubt => !doubt.IsAboutKey || !item.IsChoice);
+        var aboutKey = item.Doubts.RemoveAll(doubt => !item.IsChoice || !(doubt.IsAboutKey || doubt.IsAboutOption));
         var doubts = PromptCheck.AddDoubt(item with { Doubts = aboutKey }).Doubts;
         return item with { Doubts = [.. doubts.Distinct()] };
     }
@@ -98,7 +101,8 @@ public sealed partial class FixableQuestion
     // Cutting a text in two can leave half of a line break, or of a pair of asterisks.
     private static string TrimCut(string markdown)
     {
-        var text = markdown.Trim().TrimEnd('\\', ' ', '-', '–', '—', '→');
+        var text = markdown.Trim().TrimEnd('\\', ' ');
+        text = text is [.., ' ', '-' or '–' or '—' or '→'] ? text[..^2] : text;
         return text.AsSpan().Count("**") % 2 == 1 ? text.Trim('*') : text;
     }
 

@@ -82,7 +82,7 @@ internal sealed partial class EndKey
 
     /// <summary>Matches the start of "1. b", "Q2: Disk", "3-a", and "| 4 | C |".</summary>
     [GeneratedRegex(
-        @"^[|#*\s]{0,7}Q?(?<number>[0-9]{1,4})\**( *[-–=:)|]|\.\**\s)",
+        @"^[|#*\s]{0,7}Q?(?<number>[0-9]{1,4})\**( *[=:)|]|[-–]| [-–] |\.\**\s)",
         RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
     private static partial Regex EntryRegex();
 }

@@ -87,7 +87,7 @@ internal sealed partial class ItemBuilder(TextQuestion question, bool isMarkdown
         var hasLabel = spans is [{ Kind: SpanKind.Answer or SpanKind.Explanation }, ..];
         var written = item with { Explanation = Sections.Join((Sections.ModelAnswer, Convert(Join(spans, hasLabel)))) };
         var whyStart = spans.FindIndex(span => span.Kind == SpanKind.Explanation);
-        var key = Join(whyStart < 0 ? spans : spans[..whyStart], hasLabel).Trim('*', '.');
+        var key = Join(whyStart < 0 ? spans : spans[..whyStart], hasLabel).TrimEnd('*', '.').TrimStart('*');
         var kind = NumberRegex().IsMatch(key) ? ItemKind.Numeric : null;
         if (bool.TryParse(key, out _) || TextSyntax.TrueOrFalsePrompt.IsMatch(question.Head.Text))
         {

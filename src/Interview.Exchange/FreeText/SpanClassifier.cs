@@ -59,7 +59,10 @@ internal static class SpanClassifier
 
     private static bool TryRead(TextSpan span, string text, Regex label, SpanKind kind)
     {
-        if (!label.IsMatch(text))
+        // Without a colon, "- Solution" is an item of a list.
+        var isItem = kind is SpanKind.Answer or SpanKind.Explanation && text is ['-' or '*', ' ', ..]
+            && !text.AsSpan().ContainsAny(":=.");
+        if (isItem || !label.IsMatch(text))
         {
             return false;
         }

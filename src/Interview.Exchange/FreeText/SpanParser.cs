@@ -8,7 +8,7 @@ using Markdig.Syntax;
 namespace Interview.Exchange.FreeText;
 
 /// <summary>Cuts free text into spans. In Markdown, Markdig's tree says which lines are code and headings.</summary>
-internal sealed class SpanParser
+internal sealed class SpanParser(bool isMarkdown)
 {
     private const int MaxSpans = 2_000_000;
 
@@ -24,7 +24,7 @@ internal sealed class SpanParser
 
     public static List<TextSpan> Parse(string text, bool isMarkdown)
     {
-        var parser = new SpanParser();
+        var parser = new SpanParser(isMarkdown);
         if (isMarkdown)
         {
             parser.FindBlocks(text);
@@ -65,7 +65,9 @@ internal sealed class SpanParser
         {
             var span = whole;
             var nextLetter = spans.ElementAtOrDefault(index + 1) is { Kind: SpanKind.Option } next ? next.Number : null;
-            while (FindNextOption(span, nextLetter) is { } start)
+            // Where the option above has a line to itself, "C. Edsger D. Dijkstra" may be one option, too.
+            var followsWholeLine = span.Number > 1 && index > 0 && result[^1] == spans[index - 1];
+            while (!followsWholeLine && FindNextOption(span, nextLetter) is { } start)
             {
                 var first = new TextSpan(span.Line, span.Source[..start]) { FollowsBlankLine = span.FollowsBlankLine };
                 result.Add(SpanClassifier.Classify(first));
@@ -129,7 +131,8 @@ internal sealed class SpanParser
     private void AddBetweenFoldTags(string line, TextStyle style)
     {
         var start = 0;
-        if (line.Contains('<', StringComparison.Ordinal))
+        // In the middle of a sentence, a tag is what the question is about.
+        if (isMarkdown && line.AsSpan().Trim() is ['<', ..] or [.., '>'])
         {
             foreach (Match tag in TextSyntax.FoldTag.Matches(PromptSyntax.MaskExhibits(line)))
             {
@@ -154,7 +157,8 @@ internal sealed class SpanParser
 
     private void AddText(string text, TextStyle style)
     {
-        if (string.IsNullOrWhiteSpace(text) || TextSyntax.Layout.IsMatch(text.Trim()))
+        if (string.IsNullOrWhiteSpace(text)
+            || (TextSyntax.Layout.IsMatch(text.Trim()) && (isMarkdown || !text.Contains('<'))))
         {
             return;
         }

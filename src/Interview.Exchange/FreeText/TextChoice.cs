@@ -103,15 +103,12 @@ internal sealed class TextChoice
                 break;
             }
 
-            if (!isSure && previous == option)
-            {
-                _question.Hold("This text is between two options", span);
-            }
-
+            span.Role = TextRole.Option;
+            _question.Hold("This text is between two options", span, _ => !isSure && previous == option);
             spans.Add(span);
         }
 
-        spans.ForEach(span => span.Role = TextRole.Option);
+        option.Role = TextRole.Option;
         return spans;
     }
 
@@ -120,7 +117,9 @@ internal sealed class TextChoice
     {
         var rest = _body[(_body.IndexOf(Options[^1][^1]) + 1)..];
         var start = rest.FindIndex(IsKeyLine);
-        if (start < 0 || (rest[start].Kind == SpanKind.KeySentence && Marks.Sure.Length > 0))
+        // Below a marked option, "The answer is a log, because…" only explains it.
+        if (start < 0 || (Marks.Sure.Length > 0 && rest[start] is { Kind: SpanKind.KeySentence } sentence
+            && AnswerKey.Parse(sentence.Text, Texts, style) is null))
         {
             return null;
         }
@@ -131,7 +130,7 @@ internal sealed class TextChoice
         var isFirst = true;
         foreach (var span in rest.Skip(start))
         {
-            var continuesKey = !span.FollowsBlankLine && (IsKeyLine(span) || span.Kind == SpanKind.Option);
+            var continuesKey = !span.FollowsBlankLine && (IsKeyLine(span) || IsBareOption(span));
             var isListed = !span.FollowsBlankLine && span.IsListItem && rest[start].Text.Length == 0;
             if (!isFirst && !continuesKey && !isListed)
             {
@@ -154,13 +153,18 @@ internal sealed class TextChoice
         return key;
     }
 
+    /// <summary>Whether a line repeats an option, and says nothing about it.</summary>
+    private bool IsBareOption(TextSpan span) =>
+        span.Kind == SpanKind.Option
+            && AnswerKey.Parse($"{(char)('A' + span.Number! - 1)}) {span.Text}", Texts, KeyStyle.Letter) is not null;
+
     private int[] ReadKey(TextSpan span, KeyStyle style)
     {
         var text = IsKeyLine(span) || span.IsPlain ? span.Text : span.Source.TrimStart(' ', '\t', '-', '*');
         var byLabel = AnswerKey.Read(text, Texts.ConvertAll(option => option.Length > 0 ? option : "…"), style);
         var byText = AnswerKey.Parse(text, Texts, KeyStyle.Text);
         var isWhole = byLabel is { Indexes.Length: > 0, Rest.Length: 0 };
-        var isLetter = style == KeyStyle.Letter && Options[0][0].Kind == SpanKind.Option && byLabel.Indexes.Length == 1;
+        var isLetter = Options[0][0].Kind == SpanKind.Option && text.Trim('.', ')', '*').Length == 1;
         if (isWhole && byText is not null && !byText.SequenceEqual(byLabel.Indexes) && !isLetter)
         {
             HoldForKey("This key fits two options", span);

@@ -30,6 +30,11 @@ internal sealed partial class TextDoubts(TextQuestion question, TextQuestion? ne
             span => span is { IsMarked: true, IsListItem: false, IsName: true, FollowsBlankLine: true });
         next?.Hold(
             "The text above it may be part of it", question.UnlabeledText, span => LeadsOnRegex().IsMatch(span.Text));
+        question.Hold(
+            "This may be part of the prompt",
+            question.Spans.Find(
+                span => span is { Kind: SpanKind.Detail, Role: TextRole.Unused, FollowsBlankLine: false }),
+            span => _prompt.Skip(1).Any(above => above.Line == span.Line - 1));
         if (question.Choice is { } choice)
         {
             CheckChoice(choice);
@@ -76,10 +81,11 @@ internal sealed partial class TextDoubts(TextQuestion question, TextQuestion? ne
         question.Hold("This may be more than one option", options.Find(option => HoldsLetter(option.Text)).Span);
         question.Hold("This may be an option", _prompt.Find(span => span.StartsOptions));
         question.Hold(
-            "This may be part of the prompt or of an option",
+            "This may be part of the prompt, an option, or the key",
             question.UnlabeledText,
-            span => span is { Kind: SpanKind.Option or SpanKind.Code, IsFolded: false }
-                && !question.Spans.Exists(other => other.Role == TextRole.Key));
+            span => span is { Kind: SpanKind.Option, FollowsBlankLine: false }
+                || (span.Kind is SpanKind.Option or SpanKind.Code
+                    && !question.Spans.Exists(other => other.Role == TextRole.Key)));
 
         static bool HoldsLetter(string text) =>
             TextSyntax.InnerOption.IsMatch(PromptSyntax.MaskExhibits(text)) && !OptionReferences.Any([text], []);

@@ -50,7 +50,7 @@ internal sealed class TextQuestion(TextSpan head, string topic)
     {
         if (span is not null && condition?.Invoke(span) != false)
         {
-            Doubts.Add(new Doubt(reason, span.Source, span.Line));
+            Doubts.Add(new Doubt(reason, span.Source, span.Line) { IsAboutOption = span.Role == TextRole.Option });
         }
     }
 

@@ -1,7 +1,10 @@
+using System.Runtime.InteropServices;
+
 namespace Interview.Exchange.FreeText;
 
 /// <summary>How a line is set off from plain text.</summary>
 /// <param name="Depth">A heading's level, or how deeply a list item is indented.</param>
+[StructLayout(LayoutKind.Auto)]
 internal readonly record struct TextStyle(Marker Marker, int Depth = 0)
 {
     /// <summary>Lines belong to the last line above them that has a lower rank.</summary>

@@ -17,7 +17,8 @@ public static partial class TextSyntax
 
     /// <summary>Matches a heading, code, bold text, a checkbox, a link, or a tag that only Markdown has.</summary>
     [GeneratedRegex(
-        @"^\s*(\d+\. +)?#{1,6} |`.*`|^\s*(```|~~~)|(^|\s)\*\*\S.*\*\*|^\s*[-*+] \[[ x]\]|\]\(\S+\)|</(details|b|p)>",
+        @"^\s*(\d+\. +)?#{1,6} |`.*`|^\s*(```|~~~|<details)|(^|\s)\*\*\S.*\*\*"
+            + @"|^\s*[-*+] \[[ x]\]|\]\(\S+\)|</(details|b|p)>",
         Options | RegexOptions.Multiline)]
     internal static partial Regex MarkdownSign { get; }
 
@@ -91,7 +92,9 @@ public static partial class TextSyntax
 
     /// <summary>Matches a line that only lays others out: "Options:", an empty quote, or a lone tag.</summary>
     [GeneratedRegex(
-        @"^(>|[-*_#\s]*(answer )?(options|choices)[*_:\s]*|(</?(p|b|br|strong|div)(\s[^>]*)?/?>\s*)+)$", Options)]
+        @"^(>|[-*_#\s]*(answer )?(options|choices)[*_]*:[*_]*|(\*\*|#+ )options\**"
+            + @"|(</?(p|b|br|strong|div)(\s[^>]*)?/?>\s*)+)$",
+        Options)]
     internal static partial Regex Layout { get; }
 
     [GeneratedRegex(@"^((-\s*){3,}|(\*\s*){3,}|_{3,}|={3,}|<hr\s*/?>)$", Options)]

@@ -11,6 +11,9 @@ public sealed record Doubt(string Reason, string Text = "", int Line = 0)
     /// <summary>Whether choosing the key settles it.</summary>
     public bool IsAboutKey { get; init; }
 
+    /// <summary>Whether it's about an option's text, which moving the prompt's sentences doesn't change.</summary>
+    public bool IsAboutOption { get; init; }
+
     /// <summary>Where in the prompt the answer seems to start, if that's the doubt.</summary>
     public int? AnswerStart { get; init; }
 

@@ -17,8 +17,19 @@ internal sealed class PromptCheck(Item item, string prompt)
     public static Item AddDoubt(Item item)
     {
         var check = new PromptCheck(item, item.File is null ? item.Prompt : AskedText.Parse(item.File).Prompt);
-        var doubt = check.FindOtherQuestion() ?? check.FindAnswer() ?? check.FindOptions() ?? check.FindWrongKeyCount();
-        return doubt is null ? item : item with { Doubts = item.Doubts.Insert(0, doubt) };
+        var doubt = check.FindOtherQuestion() ?? check.FindAnswer() ?? check.FindOptions();
+        return CheckKeyCount(doubt is null ? item : item with { Doubts = item.Doubts.Insert(0, doubt) });
+    }
+
+    /// <summary>Adds a doubt if the prompt says "Choose two", and the key has another number of options.</summary>
+    public static Item CheckKeyCount(Item item)
+    {
+        var asked = PromptSyntax.KeyCount.Match(
+            item.IsChoice ? item.Prompt : "").Groups["count"].Value.ToLowerInvariant();
+        var doubt = new Doubt("The prompt asks for another number of options than the key has") { IsAboutKey = true };
+        var fits = asked.Length == 0
+            || WrittenNumber.ConvertNumberWord(asked) == $"{item.Parts.Count(part => part.IsRight)}";
+        return fits || item.LacksKey ? item : item with { Doubts = item.Doubts.Add(doubt) };
     }
 
     private static string Unescape(string markdown) =>
@@ -67,15 +78,6 @@ internal sealed class PromptCheck(Item item, string prompt)
         && _sentences.Count(sentence => sentence.Asks) < 2
         ? new Doubt("The prompt seems to contain its options. Give each its own line or column")
         : null;
-
-    private Doubt? FindWrongKeyCount()
-    {
-        var asked = PromptSyntax.KeyCount.Match(_prose).Groups["count"].Value.ToLowerInvariant();
-        var keyCount = item.IsChoice ? item.Parts.Count(part => part.IsRight) : 0;
-        return keyCount == 0 || asked.Length == 0 || WrittenNumber.ConvertNumberWord(asked) == $"{keyCount}"
-            ? null
-            : new Doubt("The prompt asks for another number of options than the key has") { IsAboutKey = true };
-    }
 
     private Doubt DoubtFrom(int start) => new("The prompt seems to contain its answer", Unescape(prompt[start..]))
     {

@@ -97,9 +97,9 @@ public static partial class AnswerKey
         var rest = key;
         var endsWithText = false;
         while ((indexes.Count == 0 ? FirstLabelRegex() : NextLabelRegex()).Match(rest) is { Success: true } label
-            && GetIndex(label.Groups["label"].Value, style) is var index && IsOption(index, options))
+            && GetIndex(label.Groups["label"].Value, style) is var index && IsOption(index, options)
+            && indexes.Add(index))
         {
-            indexes.Add(index);
             rest = rest[label.Length..];
             var afterText = SkipText(rest.TrimStart(".:)-–—=(\"“` \t"), Simplify(options[index]));
             endsWithText = afterText is not null;
@@ -157,7 +157,7 @@ public static partial class AnswerKey
         return letter.Success ? char.ToUpperInvariant(letter.Value[0]) - 'A' : -1;
     }
 
-    [GeneratedRegex(@"options?|choices?|answers?|\band\b|\.0*$|[\s,;|&+/_()\[\]'""`]", Options)]
+    [GeneratedRegex(@"options?|choices?|answers?|\band\b|\.0*$|\b ?[+/] ?\b|[\s,;|&_()\[\]'""`]", Options)]
     private static partial Regex SeparatorRegex();
 
     [GeneratedRegex(@"^\(?(?<letter>[a-i])(\)|[.:]\s|\s[-–—:]\s)\s*(?<text>\S.*)", Options)]

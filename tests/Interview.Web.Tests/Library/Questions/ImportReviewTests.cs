@@ -1,6 +1,7 @@
 using System.Text;
 using Bunit;
 using Interview.Web.Library.Questions.Imports;
+using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
@@ -41,6 +42,20 @@ public sealed class ImportReviewTests(SmallApp app)
 
         Assert.Equal("1 question found", review.Find("h1").TextContent);
         Assert.False(review.Find(".primary").HasAttribute("disabled"));
+    }
+
+    [Fact]
+    public async Task The_preview_stays_open_for_a_question_that_is_held_back()
+    {
+        var browser = app.CreateClient();
+        var preview = await browser.Previews("1. Which port is SSH?\na) 22\nb) 23\n2. What is BGP?\nAnswer: Routing.");
+
+        using var saved = await browser.Submit(preview, "main form");
+
+        Assert.Equal(preview, saved.Target());
+        Assert.Contains("SSH", Assert.Single(
+            (await browser.Page(preview)).QuerySelectorAll(".import-card")).TextContent, StringComparison.Ordinal);
+        Assert.Single((await browser.Page("/questions?kept=mine")).OwnQuestions());
     }
 
     private async Task<IRenderedComponent<ImportReview>> Render(BunitContext context, string table)

@@ -3,7 +3,6 @@ using System.Text;
 using Interview.Web.Tests.Hiring;
 using Interview.Web.Tests.Hosting;
 using Microsoft.AspNetCore.Hosting;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
 namespace Interview.Web.Tests.Library.Questions;

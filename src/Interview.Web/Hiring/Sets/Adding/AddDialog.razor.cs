@@ -1,5 +1,6 @@
 using Interview.Data.Teams.Sets;
 using Interview.Playback.Formatting;
+using Interview.Questions;
 using Interview.Web.Hiring.Sets.Importing;
 using Interview.Web.Hiring.TeamQuestions.Editing;
 using Microsoft.AspNetCore.Components;
@@ -35,9 +36,13 @@ public sealed partial class AddDialog
     private bool AddsWritten => !Draft.Written.IsEmpty
         && (Draft.Tab == AddDialogTab.Write || (Draft.Written.Form is { } form && form.FindMissingInput() is null));
 
-    private int Count => Draft.Picked.Count + Draft.Pasted.Questions.Count + (AddsWritten ? 1 : 0);
+    /// <summary>What's picked or pasted, apart from the questions that the set already has.</summary>
+    private List<Question> Added =>
+        [.. Draft.Picked, .. Draft.Pasted.Questions.Where(question => Request.CanPick?.Invoke(question) != false)];
 
-    private int AddedMinutes => Draft.Picked.Concat(Draft.Pasted.Questions).Sum(RowDefaults.EstimateMinutes);
+    private int Count => Added.Count + (AddsWritten ? 1 : 0);
+
+    private int AddedMinutes => Added.Sum(RowDefaults.EstimateMinutes);
 
     private string ButtonLabel
     {
@@ -134,7 +139,10 @@ public sealed partial class AddDialog
         var isSet = import is { IsSet: true };
         if (questions.Count == 0 && !isSet)
         {
-            _problem = import?.Note ?? "There's no question to add yet.";
+            var isHeld = Draft is { Tab: AddDialogTab.Paste, Pasted.Session.Preview.HeldBackCount: > 0 };
+            _problem = isHeld
+                ? "Nothing is selected. Settle what's held back in the preview first."
+                : import?.Note ?? "There's no question to add yet.";
             return false;
         }
 

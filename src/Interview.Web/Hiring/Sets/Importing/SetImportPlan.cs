@@ -101,15 +101,13 @@ internal sealed class SetImportPlan
     }
 
     /// <summary>
-    /// Finds the set with the file's ID or, in another team, the one that an earlier import of it added.
+    /// Finds the set with the file's ID or, in another team, the one with its title.
     /// </summary>
     private SetOverview? FindTarget(SetMarkdown file, SetDefinition matched)
     {
         var rows = ListRows(matched);
         return _preview.Existing.Sets.FirstOrDefault(set => set.Id == file.Id)
-            ?? _preview.Existing.Sets
-                .Where(set => set.Title == file.Title && !set.IsArchived && (rows.Count == 0 || CountShared(set) > 0))
-                .MaxBy(CountShared);
+            ?? _preview.Existing.Sets.Where(set => set.Title == file.Title && !set.IsArchived).MaxBy(CountShared);
 
         int CountShared(SetOverview set) => ListRows(set.Draft).Count(row => rows.Exists(row.AsksSame));
     }
@@ -128,6 +126,12 @@ internal sealed class SetImportPlan
             }
 
             return id;
+        }
+
+        // Of two files with the same text, only the first was read.
+        if (!row.PathsInSet[0].Equals(SetMarkdown.GetPath(id), StringComparison.OrdinalIgnoreCase))
+        {
+            return null;
         }
 
         if (row.IsSelected || row.Existing is not null)

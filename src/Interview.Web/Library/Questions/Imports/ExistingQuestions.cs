@@ -27,6 +27,12 @@ internal sealed partial record ExistingQuestions(
     /// <remarks>An earlier version has the same name, or its import added a question that this file has.</remarks>
     public List<Question> ListMissing(ImportPreview preview)
     {
+        // A set's own summary names the rows that it loses.
+        if (preview.SetText is not null)
+        {
+            return [];
+        }
+
         // A row that was skipped or hidden is still in the file.
         var unusedLines = new Lazy<HashSet<string>>(() => preview.Unused
             .SelectMany(text => text.Source.Text.Split('\n'))

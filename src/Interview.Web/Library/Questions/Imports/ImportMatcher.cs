@@ -61,6 +61,11 @@ internal sealed class ImportMatcher(OwnQuestions parser, IEnumerable<TeamItem> i
         return 2 * sharedCount >= Math.Max(first.Length, second.Length);
     }
 
+    /// <summary>In a set's folder, a file's ID counts first, unless only another question has its text.</summary>
+    private static bool IsFileOf(Question question, ImportRow row, ILookup<string, Question> byText) =>
+        row.PathsInSet.Count > 0
+        && byText[OwnQuestions.GetTextWithoutId(row.Original)].DefaultIfEmpty(question).Contains(question);
+
     private void MatchSame(
         IReadOnlyList<ImportRow> rows,
         List<Question> existing,
@@ -70,9 +75,9 @@ internal sealed class ImportMatcher(OwnQuestions parser, IEnumerable<TeamItem> i
         var byFirstLine = existing.ToLookup(GetFirstLine, StringComparer.Ordinal);
 
         // Exact copies go first, so that a row that was copied with its ID can't take the place of its original.
-        // In a set's folder, the original's path tells them apart.
         var byId = existing.ToLookup(question => question.Id, StringComparer.Ordinal);
-        MatchEach(row => row.PathsInSet.Count > 0 ? byId[row.IdInFile ?? ""] : []);
+        var byText = existing.ToLookup(OwnQuestions.GetTextWithoutId, StringComparer.Ordinal);
+        MatchEach(row => byId[row.IdInFile ?? ""].Where(question => IsFileOf(question, row, byText)));
         MatchBy(OwnQuestions.GetTextWithoutId, (_, _) => true);
         MatchBy(question => question.Prompt.Html + GetAnswers(question), (_, _) => true);
         MatchEach(row => byId[row.IdInFile ?? ""]);

@@ -95,6 +95,7 @@ public sealed class ImportRow
     internal string Status => this switch
     {
         { IsRetired: true } => "Retired",
+        { IsCopy: true } => "Copy",
         { IsSuggestion: true } => "Similar",
         { IsChanged: true } => "Changed",
         { Existing: null } => "New",

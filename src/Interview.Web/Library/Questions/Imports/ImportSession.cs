@@ -129,7 +129,7 @@ public sealed class ImportSession
                 Doubts = part.Item.Fixable.Doubts,
                 Fixable = part.Item.Fixable,
                 Parent = row,
-                Choice = Choices.GetValueOrDefault(key) ?? new ImportChoice(),
+                Choice = Choices.GetValueOrDefault(key) ?? new ImportChoice { IsSkipped = row.Choice.IsSkipped },
             };
             return ApplyFix(fixedRow, parser);
         });

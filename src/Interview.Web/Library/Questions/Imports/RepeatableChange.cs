@@ -77,16 +77,20 @@ internal sealed record RepeatableChange(string CardKey, Func<ImportRow, ImportCh
         var found = fix.Kind == FixKind.Split
             ? question.Sentences.Skip(1).FirstOrDefault(sentence => StartsAlike(sentence, clicked))
             : question.Sentences.ElementAtOrDefault(index);
-        var isAlike = found?.IsInAnswer == clicked.IsInAnswer && found.Asks == clicked.Asks;
-        return isAlike || (found is not null && fix.Kind == FixKind.Split)
-            ? fix with { Position = found!.Start }
-            : null;
+        // The question itself never moves into the answer.
+        var takesQuestion = fix.Kind == FixKind.MakeAnswer && !clicked.Asks
+            && question.Sentences.Any(sentence => sentence.Start >= found?.Start && sentence.Asks);
+        var isAlike = found?.IsInAnswer == clicked.IsInAnswer || (found is not null && other.Root == row.Root);
+        return isAlike && found!.Asks == clicked.Asks && !takesQuestion ? fix with { Position = found.Start } : null;
     }
 
-    /// <summary>Questions that raised no doubt stay as they are, unless the first one raised none either.</summary>
+    /// <summary>Only questions with the same doubt are alike, or those with none if the first had none.</summary>
     private static bool IsCandidate(ImportRow row, QuestionFix fix, ImportRow other)
     {
-        var isOpen = other.Root == row.Root || other.IsInDoubt || row.Doubts.IsEmpty;
+        var sharesDoubt = row.Doubts.IsEmpty
+            ? other.Doubts.IsEmpty
+            : other.IsInDoubt && other.Doubts.Any(doubt => row.Doubts.Any(first => first.Reason == doubt.Reason));
+        var isOpen = other.Root == row.Root || sharesDoubt;
         var isUnanswered = other.Question is OpenQuestion { HasAnswer: false } && row.Question is OpenQuestion;
         return isOpen && (fix.Kind != FixKind.MakeAnswer || isUnanswered);
     }
