@@ -33,10 +33,11 @@ internal sealed partial record ExistingQuestions(
             return [];
         }
 
-        // A row that was skipped or hidden is still in the file.
+        // A row that was skipped or hidden, or lacks its key, is still in the file.
         var unusedLines = new Lazy<HashSet<string>>(() => preview.Unused
             .SelectMany(text => text.Source.Text.Split('\n'))
-            .Select(line => TextSyntax.GetText(line))
+            .Select(TextSyntax.GetText)
+            .Concat(preview.Rows.Where(row => row.LacksKey).Select(row => row.Original.Prompt.Plain.Split('\n')[0]))
             .ToHashSet(StringComparer.Ordinal));
         var idsInFile = preview.Rows.Select(row => row.Existing?.Id).OfType<string>()
             .ToHashSet(StringComparer.Ordinal);
