@@ -201,6 +201,7 @@ public static class DataServices
         .AddSingleton<FrozenInterviews>()
         .AddSingleton<LiveInterviewKits>()
         .AddSingleton<LiveInterviews>()
+        .AddSingleton<TestAnswers>()
         .AddSingleton<LiveInterviewControls>()
         .AddSingleton<CandidateScreens>()
         .AddSingleton<CandidateProfiles>()

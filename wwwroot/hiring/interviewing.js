@@ -1,6 +1,8 @@
 // @ts-check
 // Keeps the candidate's screen and the interviewers' pages in step. Both poll, so they recover from any outage.
 
+import { InterviewSteps } from "./interview-steps.js";
+
 /**
  * @typedef {object} Screen See ScreenState.cs.
  * @property {string} view
@@ -90,9 +92,12 @@ class LiveInterview extends PollingElement {
   #hasFailed = false;
   #startedAt = 0;
   #clock = 0;
+  #steps = new InterviewSteps(this, () => this.#followStep());
 
   connectedCallback() {
     super.connectedCallback();
+    this.#steps.restore();
+    this.addEventListener("click", (event) => this.#startClock(event));
     this.#clock = window.setInterval(() => this.#tick(), 250);
     this.onsubmit = (/** @type {SubmitEvent} */ event) => { this.#show(event); };
     this.addEventListener("input", uncheckContradictions, true);
@@ -117,25 +122,36 @@ class LiveInterview extends PollingElement {
     this.#startedAt = screen.seconds === null ? 0 : Date.now() - screen.seconds * 1000;
     const shown = describe(screen);
     this.setText("#shown", this.#hasFailed ? `That didn't go through. ${shown}` : shown);
-    this.setText("#clock", this.#startedAt ? "Restart clock" : "Start clock");
-    this.setText("#board", screen.showsBoard ? "Hide whiteboard" : "Show whiteboard");
+    this.querySelector("#clock")?.toggleAttribute("hidden", !this.#startedAt);
+    this.querySelectorAll("[name=show][value=board]").forEach((button) =>
+      button.replaceChildren(screen.showsBoard ? "Hide whiteboard" : "Show whiteboard"));
     this.querySelector("#end")?.toggleAttribute("hidden", screen.isOver);
-    this.#updateBoard(screen);
+    if (screen.drawing !== null) {
+      this.querySelector(".live-board white-board")?.setAttribute("value", screen.drawing);
+    }
+    this.#followStep();
     updateLink(screen.link);
     this.querySelectorAll("[name=show][aria-pressed]").forEach((button) =>
       button.setAttribute("aria-pressed", `${button.getAttribute("value") === screen.shown}`));
   };
 
-  /** The board follows the shown question, so that it's beside the interviewer's notes. @param {Screen} screen */
-  #updateBoard(screen) {
-    const panel = this.querySelector(".live-board");
-    panel?.toggleAttribute("hidden", !screen.showsBoard && screen.boardNumber === 0);
-    if (screen.drawing !== null) {
-      panel?.querySelector("white-board")?.setAttribute("value", screen.drawing);
+  /** Puts the whiteboard or the run in the place of the current question while the candidate sees it. */
+  #followStep() {
+    const { shown, showsBoard } = this.#screen;
+    const view = this.querySelector(".live-view:not([hidden]) .live-shown");
+    const board = this.querySelector(".live-board");
+    board?.toggleAttribute("hidden", !showsBoard || !view);
+    if (board && view && showsBoard && board.parentElement !== view) {
+      view.append(board);
     }
-    const card = this.querySelector(`#question-${parseInt(screen.shown) + 1}`);
-    if (panel && card && screen.showsBoard && panel.parentElement !== card) {
-      card.append(panel);
+    view?.querySelector(".live-run")?.toggleAttribute("hidden", shown !== `${this.#steps.current - 1} widget`);
+  }
+
+  /** Start starts the clock, unless a colleague already has. @param {Event} event */
+  #startClock({ target }) {
+    const isStart = target instanceof HTMLElement && target.dataset.go === "1" && this.#steps.current === 1;
+    if (isStart && this.#screen !== missingScreen && !this.#startedAt && !this.#screen.isOver) {
+      this.#send("");
     }
   }
 
@@ -158,20 +174,26 @@ class LiveInterview extends PollingElement {
 
   /** @param {SubmitEvent} event */
   async #show(event) {
-    const form = /** @type {HTMLFormElement} */ (event.target);
-    if (form.id !== "screen") {
+    if (/** @type {HTMLFormElement} */ (event.target).id !== "screen") {
       return;
     }
 
     event.preventDefault();
+    const button = event.submitter?.getAttribute("value") ?? "";
+    if (button === "end") {
+      this.#steps.go(this.#steps.last);
+    }
+    await this.#send(this.#getCommand(button));
+  }
+
+  /** @param {string} command */
+  async #send(command) {
+    const form = /** @type {HTMLFormElement} */ (this.querySelector("#screen"));
     const body = new FormData(form);
-    body.set("show", this.#getCommand(event.submitter?.getAttribute("value") ?? ""));
+    body.set("show", command);
     const response = await fetch(form.action, { method: "POST", body }).catch(() => null);
     this.#hasFailed = response?.status !== 204;
     await this.poll();
-    if (body.get("show") === "board") {
-      this.querySelector(".live-board")?.scrollIntoView({ block: "nearest" });
-    }
   }
 }
 

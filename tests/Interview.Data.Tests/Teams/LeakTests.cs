@@ -119,6 +119,7 @@ public abstract class LeakTests(Database database)
         LiveInterviews.FindRecords: Viewer
         LiveInterviews.SetDeletionDate: Curator
         LiveInterviews.Start: Reviewer
+        LiveInterviews.StartAboutTest: Reviewer
         ModelAnswerMatches.ListFlagged: Viewer
         NotificationPreferences.GetForMember: Viewer
         NotificationPreferences.Save: Viewer

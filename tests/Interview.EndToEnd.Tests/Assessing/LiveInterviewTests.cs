@@ -19,7 +19,8 @@ public sealed class LiveInterviewTests(Chromium chromium, AppProcess app)
         await StartInterview();
         var candidate = await CreateVisitor();
         await candidate.Page.GotoAsync(await Page.Locator("#screen-link").InputValueAsync());
-        await Press("Show question");
+        await Press("Start");
+        await Press("Show the candidate");
         await Expect(candidate.Page.Locator(".prompt")).ToBeVisibleAsync();
         await Expect(candidate.Page.Locator(".compact-widget")).ToHaveCountAsync(0);
 
@@ -33,9 +34,10 @@ public sealed class LiveInterviewTests(Chromium chromium, AppProcess app)
         await Page.ReloadAsync();
 
         await Expect(Page.Locator("#shown")).ToHaveTextAsync("Showing question 1");
-        await Press("Discard draft"); // Playwright declines the confirmation
-        await Press("Show with widget");
+        await Press("Show its run");
         await Expect(candidate.Page.Locator(".compact-widget")).ToBeVisibleAsync();
+        await Press("Next");
+        await Press("Discard draft"); // Playwright declines the confirmation
         await Page.GetByLabel("Strong yes").CheckAsync();
         await Press("Submit scorecard");
         await Expect(Page.Locator(".scorecards")).ToContainTextAsync("Drew the overlap");
@@ -50,13 +52,14 @@ public sealed class LiveInterviewTests(Chromium chromium, AppProcess app)
         var candidate = await CreateVisitor();
         await candidate.Page.GotoAsync(await Page.Locator("#screen-link").InputValueAsync());
 
+        await Press("Start");
         await Press("Show whiteboard");
         await candidate.Page.Locator("white-board .sheet")
             .DblClickAsync(new() { Position = new() { X = 200, Y = 140 } });
         await candidate.Page.Keyboard.TypeAsync("Outbox");
         await candidate.Page.Keyboard.PressAsync("Enter");
         await Expect(Page.Locator("white-board .sheet")).ToContainTextAsync("Outbox");
-        await Press("End interview");
+        await Press("End");
 
         await Expect(candidate.Page.Locator("h1")).ToHaveTextAsync("The interview has ended");
         await Page.GetByLabel("Strong yes").CheckAsync();
@@ -70,11 +73,14 @@ public sealed class LiveInterviewTests(Chromium chromium, AppProcess app)
         await StartInterview();
         var other = await Page.Context.NewPageAsync();
         await other.GotoAsync(Page.Url);
-        await other.GetByLabel("Why?").FillAsync("Clear");
+        await other.GetByLabel("Go to").SelectOptionAsync("1 of 1");
         await other.GetByLabel("Partly").CheckAsync();
+        await other.GetByLabel("Go to").SelectOptionAsync("Finish");
+        await other.GetByLabel("Why?").FillAsync("Clear");
         await Expect(other.GetByText("Draft saved")).ToBeVisibleAsync();
         await other.CloseAsync();
 
+        await Page.GetByLabel("Go to").SelectOptionAsync("Finish");
         await Page.GetByLabel("Strong yes").CheckAsync();
         await Press("Keep both");
         await Press("Submit scorecard");
@@ -88,6 +94,7 @@ public sealed class LiveInterviewTests(Chromium chromium, AppProcess app)
     public async Task Notes_on_a_candidate_who_was_deleted_meanwhile_are_kept_nowhere()
     {
         await StartInterview();
+        await Press("Start");
         var notes = Page.GetByLabel("Notes", new() { Exact = true });
         await notes.FillAsync("Hesitant");
         await Expect(Page.GetByText("Draft saved")).ToBeVisibleAsync();

@@ -12,6 +12,9 @@ public sealed record CandidateScreen(
     /// <summary>Whether the interview is over.</summary>
     public LiveInterviewStatus Status { get; init; }
 
+    /// <summary>The question's run, with any setting that the interview changes.</summary>
+    public string? Scenario { get; init; }
+
     /// <summary>Whether the candidate can draw.</summary>
     public bool ShowsBoard { get; init; }
 

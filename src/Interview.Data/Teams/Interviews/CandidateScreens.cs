@@ -194,6 +194,7 @@ public sealed class CandidateScreens(
         {
             Index = interview.ShownPlace,
             Question = question.Draw(item.Seed),
+            Scenario = item.RunChange?.Link ?? question.Draw(item.Seed).Scenario,
             ShowsWidget = interview.ShowsWidget,
         };
     }

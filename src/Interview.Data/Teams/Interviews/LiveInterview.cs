@@ -54,6 +54,19 @@ public sealed record LiveInterview(
     /// <summary>The average recommendation, from 0 for "strong no" to 3, or null without a scorecard.</summary>
     public double? AverageRecommendation => Scorecards.Average(card => (int?)card.Recommendation);
 
+    /// <summary>Whether it talks through the candidate's own test answers, instead of asking the set.</summary>
+    public bool IsAboutTest => Items is [{ TestIndex: not null }, ..];
+
+    /// <summary>How many answers the panel rated "explained" and "partly", by the rating nearest its average.</summary>
+    public (int Fully, int Partly) Explained
+    {
+        get
+        {
+            var shares = ListAverages().Select(average => average.Points / average.Possible).ToList();
+            return (shares.Count(share => share > 0.75), shares.Count(share => share is > 0.25 and <= 0.75));
+        }
+    }
+
     /// <summary>The number of the set's questions.</summary>
     public int QuestionCount => Items.Count(item => !item.IsExtra);
 

@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using System.Text.Json.Serialization;
+using Interview.Data.Teams.Assessing;
 using Interview.Questions;
 
 namespace Interview.Data.Teams.Interviews;
@@ -12,10 +14,31 @@ public sealed record LiveInterviewItem(
     /// <summary>Whether it's a stage of a mock's task, which other candidates for the set may not get.</summary>
     public bool IsExtra { get; init; }
 
+    /// <summary>
+    /// The question's position in the candidate's test, if the interview is about their answer to it.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? TestIndex { get; init; }
+
+    /// <summary>The change to the question's run that the interviewer asks about, if any.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RunChange? RunChange { get; init; }
+
     internal static ImmutableArray<LiveInterviewItem> Deserialize(string json) =>
         JsonSerializer.Deserialize<ImmutableArray<LiveInterviewItem>>(json);
 }
 
 /// <summary>The questions that a set asks in an interview, in order.</summary>
 public sealed record LiveInterviewKit(
-    string Title, int Minutes, ImmutableArray<(LiveInterviewItem Item, Question Question)> Questions);
+    string Title, int Minutes, ImmutableArray<(LiveInterviewItem Item, Question Question)> Questions)
+{
+    /// <summary>The candidate's answers in their test, by the index of the interview's question.</summary>
+    public ImmutableDictionary<int, TestAnswer> Answers { get; init; } = [];
+
+    /// <summary>The indexes of the set's questions that the candidate has had in a test or another interview.</summary>
+    public ImmutableHashSet<int> Seen { get; init; } = [];
+}
+
+/// <summary>An answer that an interview talks through.</summary>
+/// <param name="MissedPoint">A rubric point that no grader found in it, if the member may see the grades.</param>
+public sealed record TestAnswer(AttemptItem Item, int? MissedPoint);

@@ -14,6 +14,7 @@ public sealed class LiveInterviewKits(
     QuestionSets sets,
     QuestionSnapshots snapshots,
     QuestionRevisions revisions,
+    TestAnswers answers,
     IQuestionSource bank)
 {
     /// <summary>Returns the questions that the member's next interview would ask.</summary>
@@ -61,10 +62,13 @@ public sealed class LiveInterviewKits(
                 .Where(row => row.SetId == found.SetId && row.Number == found.Version)
                 .Select(row => row.Frozen)
                 .SingleAsync(cancel);
-            return new LiveInterviewKit(
+            var kit = new LiveInterviewKit(
                 set.Title,
-                SetSnapshot.Deserialize(json).Definition.Minutes,
+                items is [{ TestIndex: not null }, ..]
+                    ? TestAnswerPicker.Minutes
+                    : SetSnapshot.Deserialize(json).Definition.Minutes,
                 [.. items.Select(item => (item, revise(loaded[item.ContentHash].Draw(item.Seed))))]);
+            return await answers.AddTo(kit, work, found, cancel);
         }, cancel);
 
     /// <summary>Publishes the draft if the member can, and otherwise returns the latest published version.</summary>

@@ -9,7 +9,8 @@ namespace Interview.Data.Teams.Interviews;
 
 /// <summary>Starts live interviews, and manages the records of candidates who took no test.</summary>
 /// <remarks>Those candidates belong to an interview-only assessment, so that the usual retention applies.</remarks>
-public sealed class LiveInterviews(TeamAuthorizer authorizer, QuestionSets sets, LiveInterviewKits kits)
+public sealed class LiveInterviews(
+    TeamAuthorizer authorizer, QuestionSets sets, LiveInterviewKits kits, TestAnswers answers)
 {
     /// <summary>How long an interview-only assessment takes new candidates, who share its deletion date.</summary>
     private const int OpenDays = 30;
@@ -51,13 +52,51 @@ public sealed class LiveInterviews(TeamAuthorizer authorizer, QuestionSets sets,
                 }
             }
 
-            var earlier = work.Db.LiveInterviews.Where(row => row.SetId == set && row.CanceledAt == null);
-            if (await earlier.AnyAsync(row => records.Contains(row.CandidateId)))
+            if (await FindRefusal(work, setRow, records) is { } conflict)
             {
-                return TeamOutcome.AlreadyInterviewed;
+                return conflict;
             }
 
             return await Add(work, setRow, request, records);
+        }, cancel);
+    }
+
+    /// <summary>
+    /// Sets up an interview about a finished test's answers. It counts as the one with the test's set.
+    /// </summary>
+    /// <param name="request">Its candidate is the test's record.</param>
+    /// <returns>Its ID.</returns>
+    public async Task<TeamResult<Guid>> StartAboutTest(
+        Guid user, Guid teamId, NewLiveInterview request, CancellationToken cancel = default)
+    {
+        // Picking runs simulations, which is too slow for the transaction.
+        var id = request.Candidate.GetValueOrDefault();
+        var items = await authorizer.Read(user, teamId, TeamRight.Review, async work =>
+            await work.QueryCandidate(id).SingleOrDefaultAsync(cancel) is { } record
+                ? await answers.Pick(work, record, cancel)
+                : null, cancel);
+        return await authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Review, async work =>
+        {
+            await work.Lock();
+            if (items is null or [])
+            {
+                return TeamOutcome.NotFound;
+            }
+
+            if (await FindRefusal(work, request) is { } refusal)
+            {
+                return refusal;
+            }
+
+            var test = await work.QueryAllAssessments()
+                .SingleAsync(row => work.Db.Candidates.Any(record => record.Id == id && record.AssessmentId == row.Id));
+            var set = await work.Db.QuestionSets.SingleAsync(row => row.Id == test.SetId);
+            if (await FindRefusal(work, set, await CandidateIdentity.ListRecords(work, id)) is { } conflict)
+            {
+                return conflict;
+            }
+
+            return await Insert(work, id, (set.Id, test.Version), items, request);
         }, cancel);
     }
 
@@ -199,6 +238,17 @@ public sealed class LiveInterviews(TeamAuthorizer authorizer, QuestionSets sets,
             },
         };
 
+    private static async Task<TeamOutcome?> FindRefusal(TeamContext work, QuestionSetRow set, List<Guid> records)
+    {
+        var earlier = work.Db.LiveInterviews.Where(row => row.SetId == set.Id && row.CanceledAt == null);
+        if (await earlier.AnyAsync(row => records.Contains(row.CandidateId)))
+        {
+            return TeamOutcome.AlreadyInterviewed;
+        }
+
+        return set.IsArchived ? TeamOutcome.SetArchived : null;
+    }
+
     private async Task<TeamOutcome?> FindRefusal(TeamContext work, NewLiveInterview request)
     {
         if (request.Candidate is { } candidate)
@@ -234,11 +284,6 @@ public sealed class LiveInterviews(TeamAuthorizer authorizer, QuestionSets sets,
     private async Task<TeamResult<Guid>> Add(
         TeamContext work, QuestionSetRow set, NewLiveInterview request, List<Guid> records)
     {
-        if (set.IsArchived)
-        {
-            return TeamOutcome.SetArchived;
-        }
-
         var version = await kits.EnsureVersion(work, set.Id);
         if (!version.Succeeded)
         {
@@ -246,7 +291,16 @@ public sealed class LiveInterviews(TeamAuthorizer authorizer, QuestionSets sets,
         }
 
         var kit = await kits.Draw(work, set, version.Value);
-        var items = kit.Questions.Select(entry => entry.Item).ToList();
+        var record = await FindOrAddRecord(work, set, version.Value, request, records);
+        return await Insert(
+            work, record, (set.Id, version.Value), [.. kit.Questions.Select(entry => entry.Item)], request);
+    }
+
+    private async Task<Guid> Insert(
+        TeamContext work, Guid record, (Guid Id, int Version) set, List<LiveInterviewItem> asked,
+        NewLiveInterview request)
+    {
+        var items = asked.ToList();
         if (request.Mock is { } mock)
         {
             items.AddRange(await kits.SaveStages(work, mock));
@@ -255,9 +309,9 @@ public sealed class LiveInterviews(TeamAuthorizer authorizer, QuestionSets sets,
         var interview = new LiveInterviewRow
         {
             Id = Guid.CreateVersion7(work.Now),
-            CandidateId = await FindOrAddRecord(work, set, version.Value, request, records),
+            CandidateId = record,
             SetId = set.Id,
-            Version = version.Value,
+            Version = set.Version,
             Items = JsonSerializer.Serialize(items),
             Key = LinkKey.Generate(),
             CreatedAt = work.Now,

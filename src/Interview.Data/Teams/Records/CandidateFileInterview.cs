@@ -60,7 +60,8 @@ public sealed record CandidateFileInterview(
     {
         Interview = Interview with
         {
-            Items = [.. Interview.Items.Select((item, index) => item with { Title = $"Question {index + 1}" })],
+            Items = [.. Interview.Items.Select(
+                (item, index) => item with { Title = $"Question {index + 1}", RunChange = null })],
             Scorecards = [.. Interview.Scorecards.Select(scorecard => scorecard with { By = null })],
             Panel = [],
         },

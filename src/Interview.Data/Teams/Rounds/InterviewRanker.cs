@@ -12,9 +12,12 @@ internal sealed class InterviewRanker(TeamContext work, QuestionSnapshots snapsh
     /// <summary>Lists the newest ranking first, and each with its best recommendation first.</summary>
     public async Task<List<CandidateRound>> Rank(IEnumerable<InterviewRound> rounds)
     {
+        // Everyone's own answers differ, so talks about a test are one ranking, whatever was edited.
+        var byKind = rounds.ToLookup(round => round.Interview.IsAboutTest);
         var marked = new List<InterviewRound>();
         var rankings = new List<Ranking>();
-        foreach (var version in rounds.GroupBy(round => round.Interview.Version).OrderByDescending(group => group.Key))
+        var versions = byKind[false].GroupBy(round => round.Interview.Version);
+        foreach (var version in versions.OrderByDescending(group => group.Key))
         {
             var interview = version.First().Interview;
             var (ranking, effect) = await FindRanking(interview, rankings);
@@ -31,7 +34,9 @@ internal sealed class InterviewRanker(TeamContext work, QuestionSnapshots snapsh
 
         return
         [
-            .. marked.OrderByDescending(round => round.QuestionsChangedAt ?? DateTimeOffset.MaxValue)
+            .. byKind[true].Concat(marked)
+                .OrderByDescending(round => round.Interview.IsAboutTest)
+                .ThenByDescending(round => round.QuestionsChangedAt ?? DateTimeOffset.MaxValue)
                 .ThenByDescending(round => round.Interview.AverageRecommendation)
                 .ThenByDescending(round => round.Interview.Share),
         ];

@@ -67,8 +67,30 @@ internal static class LiveInterviewText
         return string.Join(" · ", parts.Where(part => part.Length > 0));
     }
 
+    public static string DescribeExplained(LiveInterview interview)
+    {
+        var (fully, partly) = interview.Explained;
+        var unrated = interview.QuestionCount - interview.ScoredCount;
+        return $"Explained {fully} of {interview.ScoredCount}"
+            + (partly > 0 ? $", {partly} partly" : "")
+            + (unrated > 0 ? $", {unrated} not rated" : "");
+    }
+
+    /// <summary>Returns the label of one of <see cref="ScorecardForm.Ratings"/>.</summary>
+    public static string GetLabel(string rating, LiveInterviewItem item) => (rating, item.TestIndex) switch
+    {
+        ("Yes", not null) => "Explained",
+        ("No", not null) => "Couldn't",
+        _ => rating,
+    };
+
     public static string DescribeTotal(LiveInterview interview, Scorecard scorecard)
     {
+        if (interview.IsAboutTest && interview with { Scorecards = [scorecard] } is { ScoredCount: > 0 } own)
+        {
+            return DescribeExplained(own);
+        }
+
         var (points, possible, scored) = scorecard.GetTotal(interview.Items);
         if (scored == 0)
         {
@@ -79,8 +101,17 @@ internal static class LiveInterviewText
             + $"on {scored} of {Numbers.Pluralize(interview.Items.Length, "question")}";
     }
 
-    public static string DescribePoints(ScorecardAnswer answer, LiveInterviewItem item) =>
-        answer.GetPoints(item) is { } points ? $"{Format(points)} of {Format(item.Points)}" : "Not scored";
+    public static string DescribePoints(ScorecardAnswer answer, LiveInterviewItem item)
+    {
+        if (answer.GetPoints(item) is not { } points)
+        {
+            return "Not scored";
+        }
+
+        return item.TestIndex is null
+            ? $"{Format(points)} of {Format(item.Points)}"
+            : GetLabel(ScorecardForm.ToRating(answer), item);
+    }
 
     /// <summary>Creates the home page's reminder of a scorecard that the user owes.</summary>
     public static ActionItem CreateActionItem(Guid team, LiveInterview interview) => new(

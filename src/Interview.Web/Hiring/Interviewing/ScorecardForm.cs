@@ -63,6 +63,13 @@ internal sealed class ScorecardForm
         string Get(string name) => fields.GetValueOrDefault(name)?.FirstOrDefault() ?? "";
     }
 
+    public static string ToRating(ScorecardAnswer answer) => answer switch
+    {
+        { Found.IsEmpty: true } => "No",
+        { IsPartial: true } => "Partly",
+        _ => "Yes",
+    };
+
     /// <summary>Adds a newer version's texts and points. Where only one choice fits, the newer one wins.</summary>
     /// <returns>Whether anything changed.</returns>
     public bool Merge(ScorecardForm newer, ImmutableArray<LiveInterviewItem> items)
@@ -126,13 +133,6 @@ internal sealed class ScorecardForm
 
         return newer.Contains(own, StringComparison.Ordinal) ? newer : $"{newer}\n\n{own}";
     }
-
-    private static string ToRating(ScorecardAnswer answer) => answer switch
-    {
-        { Found.IsEmpty: true } => "No",
-        { IsPartial: true } => "Partly",
-        _ => "Yes",
-    };
 
     private void SetAnswers(ImmutableArray<ScorecardAnswer> answers, ImmutableArray<LiveInterviewItem> items)
     {

@@ -22,6 +22,16 @@ public sealed partial class ScorecardPage(Scorecards scorecards, LiveInterviewKi
 
     private string Url => LiveInterviewText.GetUrl(Id, InterviewId);
 
+    /// <summary>
+    /// Where the page opens unless its URL says: step 0 is the link, and the last one the recommendation.
+    /// </summary>
+    private int FirstStep => _interview!.Status switch
+    {
+        _ when _error is not null => _interview.Items.Length + 1,
+        LiveInterviewStatus.Running or LiveInterviewStatus.Ended when HasForm => 1,
+        _ => 0,
+    };
+
     // Someone who was taken off the panel while writing still gets their text back.
     private bool HasForm => _interview!.IsOnPanel || HttpMethods.IsPost(Context.Request.Method);
 

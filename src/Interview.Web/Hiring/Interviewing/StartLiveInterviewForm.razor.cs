@@ -14,6 +14,7 @@ public sealed partial class StartLiveInterviewForm(
 {
     private const string FormName = "start-interview";
     private const string NewPerson = "new";
+    private const string AboutTest = "test";
 
     private IReadOnlyList<SetSummary> _sets = [];
     private IReadOnlyList<CandidateProfile> _similar = [];
@@ -30,6 +31,9 @@ public sealed partial class StartLiveInterviewForm(
 
     /// <summary>The candidate, or null to ask for a name.</summary>
     [Parameter] public Guid? Candidate { get; set; }
+
+    /// <summary>The set of the candidate's finished test, if they have one.</summary>
+    [Parameter] public Guid? TestSet { get; set; }
 
     /// <summary>Whether the form starts out expanded.</summary>
     [Parameter] public bool IsOpen { get; set; }
@@ -67,7 +71,11 @@ public sealed partial class StartLiveInterviewForm(
 
     private Guid[] PostedPanel => Panel ?? [];
 
-    private IEnumerable<SelectOption> SetOptions => _sets.Select(set => new SelectOption($"{set.Id}", set.Title));
+    private IEnumerable<SelectOption> SetOptions =>
+    [
+        .. _sets.Where(set => set.Id == TestSet).Select(_ => new SelectOption(AboutTest, "Talk through their test")),
+        .. _sets.OrderBy(set => set.Id == TestSet).Select(set => new SelectOption($"{set.Id}", set.Title)),
+    ];
 
     private IEnumerable<SelectOption> MockOptions => bank.Mocks.OrderBy(mock => mock.Rank ?? int.MaxValue)
         .Select(mock => new SelectOption(mock.Slug, mock.Title))
@@ -102,7 +110,9 @@ public sealed partial class StartLiveInterviewForm(
             Mock = string.IsNullOrEmpty(Mock) ? null : Mock,
         };
         var set = Guid.TryParse(ChosenSet, out var chosen) ? chosen : Set.GetValueOrDefault();
-        var started = await interviews.Start(User, Team.Id, set, request);
+        var started = ChosenSet == AboutTest
+            ? await interviews.StartAboutTest(User, Team.Id, request)
+            : await interviews.Start(User, Team.Id, set, request);
         if (!started.Succeeded)
         {
             _error = TeamRefusals.DescribeForTeam(started.Outcome);

@@ -115,7 +115,8 @@ public sealed class ImportTests(SmallApp app)
 
         var page = await _browser.Page(await _browser.Previews(List));
 
-        Assert.Equal("Why lock? (Expected: races)", page.QuerySelector("[data-held] .import-prompt")!.TextContent.Trim());
+        Assert.Equal(
+            "Why lock? (Expected: races)", page.QuerySelector("[data-held] .import-prompt")!.TextContent.Trim());
         Assert.Single(await _browser.Imports(List));
     }
 

@@ -17,6 +17,7 @@ internal static class RoundText
     /// <summary>Returns the heading of a round's part of its ranking.</summary>
     public static string GetGroup(CandidateRound round) => round switch
     {
+        InterviewRound { Interview.IsAboutTest: true } => "About their test",
         InterviewRound { QuestionsChangedAt: { } at } => $"Before the questions changed, {TimeText.FormatDateTime(at)}",
         InterviewRound => "Latest questions",
         _ => GetLabel(RankingGroups.Of(round)),
@@ -69,6 +70,7 @@ internal static class RoundText
         { Submitted: 0 } => LiveInterviewText.GetLabel(interview.Status),
         { IsFinished: false } or { HasHiddenScores: true } =>
             $"{interview.Submitted} of {Numbers.Pluralize(interview.Panel.Length, "scorecard")} in",
+        { IsAboutTest: true, ScoredCount: > 0 } => LiveInterviewText.DescribeExplained(interview),
         { Share: { } share } => Numbers.FormatPercent(share),
         _ => $"{interview.ScoredCount} of {interview.QuestionCount} scored",
     };

@@ -1,0 +1,113 @@
+using System.Collections.Immutable;
+using Interview.Data.Model;
+using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Marking;
+using Interview.Data.Teams.People;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Teams.Interviews;
+
+/// <summary>Connects a live interview with what its candidate has been asked before.</summary>
+/// <remarks>An interview stores no answers, so deleting a candidate's answers takes them off its screen, too.</remarks>
+public sealed class TestAnswers(GradedAttempts attempts, WrittenAnswers written)
+{
+    /// <summary>Picks the questions of an interview about a test. Returns none unless the test is finished.</summary>
+    internal async Task<List<LiveInterviewItem>> Pick(TeamContext work, CandidateRow record, CancellationToken cancel)
+    {
+        var picked = TestAnswerPicker.Pick((await Load(work, record, cancel))?.Items ?? []);
+        var asked = await work.Db.SessionItems.Where(row => row.SessionId == record.SessionId)
+            .ToDictionaryAsync(row => row.Place, cancel);
+        var items = picked.ConvertAll(answer =>
+        {
+            var row = asked[answer.Index];
+            var seed = TestAnswerPicker.FindOtherNumbers(answer) ?? answer.Question.Seed;
+            return new LiveInterviewItem(
+                answer.Section, row.QuestionId, row.ContentHash, seed, answer.Question.Title, Points: 1, Criteria: 1)
+            {
+                TestIndex = answer.Index,
+            };
+        });
+
+        // One question with a run is asked by changing it, so that an interview has each way of asking.
+        var run = picked.Index().Reverse()
+            .Where(entry => items[entry.Index].Seed == entry.Item.Question.Seed)
+            .Select(entry => (entry.Index, Change: RunChange.Find(entry.Item.Question)))
+            .FirstOrDefault(entry => entry.Change is not null);
+        if (run.Change is not null)
+        {
+            items[run.Index] = items[run.Index] with { RunChange = run.Change };
+        }
+
+        return items;
+    }
+
+    /// <summary>Adds the answers that an interview talks through, and marks the questions that aren't new.</summary>
+    internal async Task<LiveInterviewKit> AddTo(
+        LiveInterviewKit kit, TeamContext work, LiveInterviewRow interview, CancellationToken cancel)
+    {
+        var ids = await CandidateIdentity.ListRecords(work, interview.CandidateId);
+        var records = work.Db.Candidates.Where(row => ids.Contains(row.Id) || row.Id == interview.CandidateId);
+        var blind = await written.ListBlindCandidates(work, records, cancel);
+
+        // Another test's questions could tell a blind grader whose answers they have.
+        ids.RemoveAll(id => id != interview.CandidateId && blind.Contains(id));
+        var seen = await ListSeen(work.Db, interview, ids, cancel);
+        var items = kit.Questions.Select(entry => entry.Item).Index().ToList();
+        kit = kit with
+        {
+            Seen = [.. items.Where(entry => entry.Item.TestIndex is null && seen.Contains(entry.Item.Id))
+                .Select(entry => entry.Index)],
+        };
+        var record = await work.Db.Candidates.SingleAsync(row => row.Id == interview.CandidateId, cancel);
+        if (!items.Exists(entry => entry.Item.TestIndex is not null)
+            || await Load(work, record, cancel) is not { } attempt)
+        {
+            return kit;
+        }
+
+        var answers =
+            from entry in items
+            join answer in attempt.Items on entry.Item.TestIndex equals answer.Index
+            select KeyValuePair.Create(entry.Index, ToAnswer(answer, blind.Contains(record.Id)));
+        return kit with { Answers = answers.ToImmutableDictionary() };
+    }
+
+    private static TestAnswer ToAnswer(AttemptItem item, bool isBlind)
+    {
+        if (isBlind && item.TakesMarks)
+        {
+            return new TestAnswer(item with { Score = null, Marks = [] }, MissedPoint: null);
+        }
+
+        var missed = Enumerable.Range(0, item.Marks.IsEmpty ? 0 : item.Rubric.Length)
+            .Except(item.Marks.SelectMany(grade => grade.Mark.Found));
+        return new TestAnswer(item, missed.Select(point => (int?)point).FirstOrDefault());
+    }
+
+    private static async Task<HashSet<string>> ListSeen(
+        InterviewDb db, LiveInterviewRow interview, List<Guid> records, CancellationToken cancel)
+    {
+        var sessions = db.Candidates.Where(row => records.Contains(row.Id)).Select(row => row.SessionId);
+        var inTests = await db.SessionItems.Where(item => sessions.Contains(item.SessionId))
+            .Select(item => item.QuestionId)
+            .ToListAsync(cancel);
+        var earlier = await db.LiveInterviews
+            .Where(row => records.Contains(row.CandidateId) && row.Id < interview.Id && row.FrozenReport == null)
+            .Where(row => row.StartedAt != null || db.Scorecards.Any(card => card.InterviewId == row.Id))
+            .Select(row => row.Items)
+            .ToListAsync(cancel);
+        var inInterviews = earlier.SelectMany(json => LiveInterviewItem.Deserialize(json)).Select(item => item.Id);
+        return inTests.Concat(inInterviews).ToHashSet(StringComparer.Ordinal);
+    }
+
+    private async Task<GradedAttempt?> Load(TeamContext work, CandidateRow record, CancellationToken cancel)
+    {
+        if (record.SessionId is not { } session)
+        {
+            return null;
+        }
+
+        var test = await work.Db.Assessments.SingleAsync(row => row.Id == record.AssessmentId, cancel);
+        return (await attempts.Load(work.Db, test, session, work.Now, cancel)).SingleOrDefault();
+    }
+}

@@ -1,0 +1,102 @@
+using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Interviews;
+using Interview.Questions;
+using Interview.Questions.Checking;
+using Interview.Questions.Kinds;
+using Interview.Questions.Kinds.Code;
+using Interview.Questions.Kinds.Numeric;
+using Interview.Questions.Kinds.Open;
+
+namespace Interview.Web.Hiring.Interviewing;
+
+/// <summary>What an interviewer asks about a test's answer, and what someone who understood it would say.</summary>
+/// <param name="GoodAnswer">It's empty if the question's author wrote nothing that says.</param>
+internal sealed record AnswerProbe(string Ask, IReadOnlyList<RichText> GoodAnswer)
+{
+    /// <param name="question">What the candidate is shown now, which has new numbers if it's a calculation.</param>
+    public static AnswerProbe Create(LiveInterviewItem item, Question question, TestAnswer answer, QuestionBank bank)
+    {
+        var test = answer.Item;
+        if (item.RunChange is { } change)
+        {
+            return AskAboutRun(change, bank);
+        }
+
+        if (question.Seed != test.Question.Seed)
+        {
+            return Create(
+                "Here it is with new numbers. Work it out aloud.", question.RightAnswer, question.Explanation);
+        }
+
+        if (test.Response is null)
+        {
+            return Create("How would you approach this one?", test.CorrectAnswer, test.Solution.Explanation);
+        }
+
+        return test.Question switch
+        {
+            ChoiceQuestion choice when AskWhyNot(choice, test) is { } probe => probe,
+            NumericQuestion => Create(
+                "How did you get that? What if one of the numbers doubled?", test.CorrectAnswer,
+                test.Solution.Explanation),
+            OpenQuestion open => AskAboutText(open, answer),
+            CodeQuestion { FollowUp: { } next } => Create(next.Question, next.Reply),
+            CodeQuestion => Create("Walk me through your code. Where could it break?", test.Solution.Explanation),
+            _ => Create("How did you work that out?", test.CorrectAnswer, test.Solution.Explanation),
+        };
+    }
+
+    private static AnswerProbe Create(string ask, params RichText?[] texts) =>
+        new(ask, [.. texts.OfType<RichText>().Where(text => text.Html.Length > 0).Distinct()]);
+
+    private static AnswerProbe AskAboutRun(RunChange change, QuestionBank bank)
+    {
+        var (scenario, settings) = ScenarioLink.Read(change.Link);
+        var words = bank.WordsOf(scenario);
+        var setting = scenario.Parameters.First(parameter => parameter.Name == change.Setting);
+        var (from, to) = (words.ValueOf(setting, change.From), words.ValueOf(setting, settings.Text(setting.Name)));
+        return Create(
+            $"Suppose we change “{words.NameOf(setting)}” from {from} to {to}. {change.Question}",
+            RichText.Of($"The run gives “{change.After}”. Before the change, it gave “{change.Before}”."));
+    }
+
+    /// <summary>
+    /// Someone who was right is asked about a wrong option, and someone who was wrong about the right one.
+    /// </summary>
+    private static AnswerProbe? AskWhyNot(ChoiceQuestion choice, AttemptItem test)
+    {
+        var picks = choice.Read(test.Response!).Response?.Split(',') ?? [];
+        var options = choice.Options.Index().ToLookup(
+            option => picks.Contains($"{option.Index}", StringComparer.Ordinal), option => option.Item);
+
+        // The team may have corrected the key since.
+        var correct = test.CorrectAnswer.Plain.Split(['\n']).SelectMany(line => line.Split(" or ").Append(line))
+            .ToList();
+        var others = options[false].ToLookup(option => correct.Contains(option.Text.Plain, StringComparer.Ordinal));
+        if (test.Score < 1 && others[true].FirstOrDefault() is { } missed)
+        {
+            var flaws = options[true].Select(option => option.Feedback).OfType<RichText>();
+            return Create(
+                WhyNot(missed), [RichText.Of("That's the correct one."), .. flaws, test.Solution.Explanation]);
+        }
+
+        var wrong = others[false].OrderBy(option => option.Feedback is null).FirstOrDefault();
+        return wrong is null ? null : Create(WhyNot(wrong), wrong.Feedback ?? test.Solution.Explanation);
+
+        static string WhyNot(ChoiceOption option) => $"Why not “{option.Text.Plain.TrimEnd('.')}”?";
+    }
+
+    private static AnswerProbe AskAboutText(OpenQuestion open, TestAnswer answer)
+    {
+        var solution = answer.Item.Solution;
+        if (answer.MissedPoint is { } point && open.Rubric.Length > 1)
+        {
+            return Create("What does your answer leave out, and how would you handle it?", open.Rubric[point].Text);
+        }
+
+        var ask = solution.FollowUps.FirstOrDefault()?.Plain
+            ?? "Say it again in your own words. Why does each part matter?";
+        return Create(
+            ask, open.Rubric.Length > 1 ? [.. open.Rubric.Select(each => each.Text)] : [solution.RightAnswer]);
+    }
+}
