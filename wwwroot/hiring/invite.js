@@ -81,10 +81,21 @@ document.addEventListener("input", ({ target }) => {
   }
 }, true);
 
-// A browser can't show the error of a field that's folded away.
-document.addEventListener("invalid", ({ target }) => {
-  target.closest("form[data-previews] details")?.setAttribute("open", "");
-}, true);
+/** @param {Element} field A field to show, by opening every fold around it. */
+function reveal(field) {
+  for (let fold = field.closest("details"); fold; fold = fold.parentElement?.closest("details") ?? null) {
+    fold.open = true;
+  }
+}
+
+// A browser can't show the error of a field that's folded away, and a restored draft mustn't change one unseen. The
+// email's text follows the other fields, so only its switch counts as a change.
+document.addEventListener("invalid", ({ target }) => target.closest("form[data-previews]") && reveal(target), true);
+document.addEventListener("input", ({ target }) => {
+  if (target.matches("form[data-previews] :not([data-usual])")) {
+    reveal(target);
+  }
+});
 
 // Who types in the email wants it sent. This comes first, so that the draft has the switch, too.
 document.addEventListener("input", ({ target, isTrusted }) => {
@@ -108,11 +119,23 @@ document.addEventListener("submit", (event) => {
   }
 });
 
+/** @param {HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement} field */
+function isChanged(field) {
+  if (field instanceof HTMLSelectElement) {
+    return field.selectedIndex !== Math.max(0, [...field.options].findIndex((option) => option.defaultSelected));
+  }
+
+  if (field instanceof HTMLInputElement && field.matches("[type=radio], [type=checkbox]")) {
+    return field.checked !== field.defaultChecked;
+  }
+
+  return field.value !== field.defaultValue;
+}
+
 // A draft may have been put into the form before this script came.
 const shown = document.querySelector("form[data-previews]");
-const isChanged = (field) => field.matches("[type=radio], [type=checkbox]")
-  ? field.checked !== field.defaultChecked
-  : field.value !== field.defaultValue;
-if ([...shown?.querySelectorAll("textarea, input:not([type=hidden])") ?? []].some(isChanged)) {
+const changed = [...shown?.querySelectorAll("textarea, select, input:not([type=hidden])") ?? []].filter(isChanged);
+changed.filter((field) => !field.matches("[data-usual]")).forEach(reveal);
+if (changed.length > 0) {
   previewSoon(shown);
 }

@@ -51,7 +51,7 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
             email.Text.Split("before")[0]);
         var page = await app.CreateClient().Page(LinkIn(email));
         Assert.All(
-            [Welcome, "no notes, no search, no AI", "Kim, kim@example.org", "45 minutes"],
+            [Welcome, "no notes, no search, no AI", "Kim, kim@example.org", "45 minutes", "asked about your answers"],
             words =>
                 Assert.All([email.Text, Words(page)], text => Assert.Contains(words, text, StringComparison.Ordinal)));
         var deadline = page.QuerySelectorAll("dt").Single(term => term.TextContent == "Start by").NextElementSibling!;
@@ -92,8 +92,9 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
             page.QuerySelectorAll("[data-state=Bad] b").Select(line => line.TextContent));
         Assert.Equal([people, Welcome], page.QuerySelectorAll("textarea").Take(2).Select(text => text.TextContent));
         Assert.Equal(
-            ["backend", "None", "on"],
-            page.QuerySelectorAll("[type=radio][checked], [name=colleagues][checked]").Select(Value));
+            ["backend", "on", "None"],
+            page.QuerySelectorAll("[name=set] [selected], [type=radio][checked], [name=colleagues][checked]")
+                .Select(Value));
         Assert.Empty(await app.Emails());
         Assert.Empty((await GetService<Assessments>().ListForTeam(owner.Id, IdOf(team), Cancel))!);
     }

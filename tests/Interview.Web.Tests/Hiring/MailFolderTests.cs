@@ -26,7 +26,7 @@ public sealed class MailFolderTests(MailFolderTests.FolderApp app) : IClassFixtu
         using var invited = await team.Browser.Submit(
             $"{test}/invite", "form.inviting", ("people", "Ann <ann@example.org>"), ("extra", "0"), ("send", "on"));
 
-        Assert.Contains("Copy the links now", (await invited.Page()).Read("main"), StringComparison.Ordinal);
+        Assert.Contains("Open in my mail", (await invited.Page()).Read("main"), StringComparison.Ordinal);
         Assert.Null((await team.Browser.Page($"/teams/{team.Id}/members")).QuerySelector("[name=colleague]"));
     }
 

@@ -14,9 +14,6 @@ namespace Interview.Web.Hiring.Deciding;
 /// <summary>Decides on tests and interviews, and tells their candidates.</summary>
 public sealed partial class DecisionDialog(IJSRuntime js, NavigationManager navigation)
 {
-    /// <summary>Mail programs on Windows cut or drop a longer link.</summary>
-    private const int MaxMailtoLength = 2000;
-
     private IJSObjectReference? _module;
     private string? _error;
     private bool _isBusy;
@@ -148,10 +145,9 @@ public sealed partial class DecisionDialog(IJSRuntime js, NavigationManager navi
 
     private async Task<string?> OpenMail(Email email)
     {
-        var url = DecisionEmails.ToMailto(email);
-        if (url.Length > MaxMailtoLength)
+        if (MailtoLink.Create(email) is not { } url)
         {
-            return "This message is too long to open in your mail. Copy it instead.";
+            return MailtoLink.TooLongMessage;
         }
 
         await _module!.InvokeVoidAsync("openMail", url);

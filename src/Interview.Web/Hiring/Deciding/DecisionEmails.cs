@@ -40,12 +40,6 @@ internal sealed class DecisionEmails(DecisionMessages messages, EmailOutbox outb
         return CandidateEmails.CreateEmail(to, link: null, $"Your interview with {to.Team}{title}", text);
     }
 
-    /// <summary>Returns the link that opens an email in the member's own program.</summary>
-    public static string ToMailto(Email email) =>
-        $"mailto:{Uri.EscapeDataString(email.Address).Replace("%40", "@", StringComparison.Ordinal)}"
-        + $"?subject={Uri.EscapeDataString(email.Subject)}"
-        + $"&body={Uri.EscapeDataString(email.Text.ReplaceLineEndings("\r\n"))}";
-
     /// <summary>Calls <see cref="DecisionMessages.Send"/> with the emails.</summary>
     /// <param name="baseUri">The site's URL, in case none is configured.</param>
     public async Task<TeamResult<int>> Send(Guid user, Guid team, DecisionMailing letter, string baseUri)

@@ -26,6 +26,7 @@ internal static partial class CandidateEmails
         terms.Welcome,
         QuestionsPlaceholder,
         terms.Help is { } help ? $"You may use: {AssessmentHelpText.DescribeAllowedHelp(help)}" : "",
+        AssessmentHelpText.InterviewNotice,
         terms.ExtraPercentMost > 0 ? ExtraTimeOffer : "",
         $"This link is only for you:\n{LinkPlaceholder}",
         "The first page says what to expect. Opening the link doesn't start the clock: you do that there.",

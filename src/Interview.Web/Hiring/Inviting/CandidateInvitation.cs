@@ -5,4 +5,5 @@ namespace Interview.Web.Hiring.Inviting;
 /// <param name="Email">The candidate's address; may be empty.</param>
 /// <param name="Link">The candidate's link.</param>
 /// <param name="Text">An email with the link.</param>
-public sealed record CandidateInvitation(string Name, string Email, string Link, string Text);
+/// <param name="MailUrl">The link that opens that email in the member's program; null if it's too long.</param>
+public sealed record CandidateInvitation(string Name, string Email, string Link, string Text, string? MailUrl);

@@ -42,7 +42,8 @@ internal sealed class InvitationSender(
     public CandidateInvitation Compose(AssessmentOffer offer, NewCandidate person, string key, HttpRequest request)
     {
         var link = GetUrl(key, request);
-        return new(person.Name, person.Email, link, CandidateEmails.BuildInvitation(offer, person, link).Text);
+        var email = CandidateEmails.BuildInvitation(offer, person, link);
+        return new(person.Name, person.Email, link, email.Text, MailtoLink.Create(email));
     }
 
     /// <summary>Invites candidates. Fails if the assessment doesn't exist or they can't be invited.</summary>

@@ -25,6 +25,9 @@ public sealed partial class InvitePage
     private string? _error;
     private string? _status;
 
+    /// <summary>Whether a term under "More settings" is invalid, or differs from its default.</summary>
+    private bool _hasTermsToReview;
+
     [SupplyParameterFromForm(Name = "")] private InviteForm? SentPeople { get; set; }
 
     [SupplyParameterFromForm(Name = "")] private TermsForm? SentTerms { get; set; }
@@ -116,13 +119,16 @@ public sealed partial class InvitePage
             return null;
         }
 
+        _hasTermsToReview = _termsForm.ChangesMoreSettings(_terms);
         _terms = IsNew ? _termsForm.ToNewTerms(_terms) : _termsForm.ToTerms(_terms);
         if (IsNew && _terms.ClosesAt <= Time.GetUtcNow())
         {
             return "“Open until” has to be in the future.";
         }
 
-        return TermsForm.FindError(_terms);
+        var error = TermsForm.FindError(_terms);
+        _hasTermsToReview |= error is not null;
+        return error;
     }
 
     private async Task<string?> SaveSettings(Guid assessment)

@@ -3,6 +3,7 @@ using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Sets;
 using Interview.Playback.Formatting;
 using Interview.Web.Shared;
+using Interview.Web.Shared.Controls;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Hiring.Inviting;
@@ -45,6 +46,9 @@ public sealed partial class InvitePage
 
     [Inject] private TimeProvider Time { get; set; } = null!;
 
+    private static string ClosingHint =>
+        $"{(VisitorLocale.TimeZone is null ? "UTC" : "Your time zone")}. Anyone who starts by then gets the full time.";
+
     private string LastPathSegment => Context.Request.Path.Value!.TrimEnd('/').Split('/')[^1];
 
     private bool IsNew => AssessmentId is null;
@@ -60,6 +64,12 @@ public sealed partial class InvitePage
     private bool IsDone => _sent is not null || _shortened is not null;
 
     private bool SendsEmails => Invitations.CanSend && _form.WantsEmails;
+
+    private bool ShowsMoreSettings =>
+        IsSettings || _hasTermsToReview || SentExercise == "on" || HasChangedInviteeOptions;
+
+    private bool HasChangedInviteeOptions =>
+        _form.AreColleagues || InviteForm.ParseMinutes(_form.Extra) != 0 || (Invitations.CanSend && !_form.WantsEmails);
 
     private string AssessmentUrl => $"{TeamUrl}/assessments/{_assessment?.Id ?? _sent?.Assessment}";
 
@@ -191,7 +201,7 @@ public sealed partial class InvitePage
 
         if (!Invitations.CanSend)
         {
-            return "This site doesn't send emails. You get each link and this text to copy.";
+            return "This site doesn't send emails. You get each link and a message to send.";
         }
 
         if (!SendsEmails || !_terms.Reminds)

@@ -100,6 +100,15 @@ public sealed class TermsForm
         };
     }
 
+    /// <summary>Whether the input for a new assessment changes anything other than its closing time.</summary>
+    internal bool ChangesMoreSettings(AssessmentTerms defaults) =>
+        defaults != ToNewTerms(defaults) with
+        {
+            ClosesAt = defaults.ClosesAt,
+            TimeZone = defaults.TimeZone,
+            KeepUntil = LocalTimeInput.Parse(Keep) ?? defaults.KeepUntil,
+        };
+
     /// <summary>Applies the input. Fields that can't be parsed keep their previous values.</summary>
     internal AssessmentTerms ToTerms(AssessmentTerms before) => before with
     {
