@@ -97,6 +97,13 @@ document.addEventListener("input", ({ target }) => {
   }
 });
 
+// The closed fold floats over a long list of people. Opened, it returns to its place below them.
+document.addEventListener("click", ({ target }) => {
+  if (target.matches("form[data-previews] .more-settings:not([open]) > summary")) {
+    requestAnimationFrame(() => target.scrollIntoView({ block: "center" }));
+  }
+});
+
 // Who types in the email wants it sent. This comes first, so that the draft has the switch, too.
 document.addEventListener("input", ({ target, isTrusted }) => {
   const edits = isTrusted && target.matches("[data-usual]") && target.form.elements.edits;

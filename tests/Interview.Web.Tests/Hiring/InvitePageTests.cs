@@ -56,7 +56,7 @@ public sealed class InvitePageTests(MailingApp app) : IClassFixture<MailingApp>
 
         foreach (var url in new[] { start, invite, invite.Replace("/invite", "/terms", StringComparison.Ordinal) })
         {
-            var notice = (await owner.Browser.Page(url)).QuerySelector("form > #unproctored")!;
+            var notice = (await owner.Browser.Page(url)).QuerySelector("#unproctored")!;
             Assert.Contains("An AI can pass any unproctored test", notice.TextContent, StringComparison.Ordinal);
         }
     }
