@@ -59,7 +59,7 @@ public abstract class TestInterviewTests(Database database)
     {
         await Publish([.. Enumerable.Repeat((Choice, Options), 5)]);
         var interview = await Start(await Take("0", "0", "0", "0", "0"));
-        ScorecardAnswer[] ratings = [new([0]), new([]), new([]), new([], IsPartial: true), new(null)];
+        ScorecardAnswer[] ratings = [new([0]), new([]), new([]), new([0], IsPartial: true), new(null)];
 
         await Get<Scorecards>()
             .Submit(_team.Owner, _team.Id, interview, new([.. ratings], Recommendation.No, ""), Cancel);

@@ -1,3 +1,4 @@
+using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Hiring.Reports;
