@@ -113,11 +113,12 @@ public sealed class ImportTests(SmallApp app)
     {
         const string List = "- Why log?\n- Why lock? (Expected: races)";
 
-        var page = await _browser.Page(await _browser.Previews(List));
+        using var saved = await _browser.Submit(await _browser.Previews(List), "main form");
 
+        var page = await _browser.Page(saved.Target()!);
         Assert.Equal(
             "Why lock? (Expected: races)", page.QuerySelector("[data-held] .import-prompt")!.TextContent.Trim());
-        Assert.Single(await _browser.Imports(List));
+        Assert.Single((await _browser.Page("/questions?kept=mine")).OwnQuestions());
     }
 
     [Fact]
