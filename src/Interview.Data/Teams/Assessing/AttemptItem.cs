@@ -66,6 +66,12 @@ public sealed record AttemptItem(
     /// <summary>The answer as it was saved, with the text that the candidate saw.</summary>
     internal ScoredAnswer Asked { get; init; } = null!;
 
+    /// <summary>The stored answer, from which a new key re-scores it.</summary>
+    internal SavedAnswer Saved { get; init; } = null!;
+
+    /// <summary>What it's worth while no question is excluded.</summary>
+    internal double SetPoints { get; init; } = Points;
+
     /// <summary>The question's first ID in this assessment. The team's copy of a public question has another.</summary>
     internal string OriginalId { get; init; } = Question.Id;
 

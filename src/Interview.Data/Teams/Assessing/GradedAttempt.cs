@@ -47,7 +47,7 @@ internal sealed class GradedAttempt(AttemptMetadata metadata, ImmutableArray<Att
 
     public SlotScores SlotScores => field ??= new SlotScores(this);
 
-    public AnswerFigures[] Answers => field ??= [.. Items.Select(item => new AnswerFigures(this, item))];
+    public AnswerFigures[] Answers => field ??= AnswerFigures.List(Items);
 
     /// <summary>The score scaled to the number of graded answers, used to estimate its margin of error.</summary>
     public Tally Tally

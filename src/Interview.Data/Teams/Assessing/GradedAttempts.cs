@@ -161,7 +161,7 @@ public sealed class GradedAttempts(QuestionSnapshots questions, QuestionRevision
     internal static IQueryable<SessionRow> QueryFinishedSessions(InterviewDb db, DateTimeOffset now) =>
         db.Sessions.Where(row => row.FinishedAt != null || row.Deadline <= now);
 
-    private static Task<List<SavedAnswer>> LoadAnswers(
+    private static async Task<List<SavedAnswer>> LoadAnswers(
         InterviewDb db, IQueryable<Guid> sessionIds, List<string>? hashes, CancellationToken cancel)
     {
         var items = db.SessionItems.Where(item => sessionIds.Contains(item.SessionId));
@@ -170,7 +170,7 @@ public sealed class GradedAttempts(QuestionSnapshots questions, QuestionRevision
             items = items.Where(item => hashes.Contains(item.ContentHash));
         }
 
-        return (
+        var answers =
             from item in items
             from attempt in db.Attempts
                 .Where(attempt => attempt.SessionId == item.SessionId && attempt.Place == item.Place).DefaultIfEmpty()
@@ -190,7 +190,29 @@ public sealed class GradedAttempts(QuestionSnapshots questions, QuestionRevision
                 attempt.Score,
                 attempt.TookMs,
                 attempt.Reread,
-                attempt.Verdict)).ToListAsync(cancel);
+                attempt.Verdict);
+        return await ShareStrings(answers.AsAsyncEnumerable(), cancel);
+    }
+
+    /// <summary>A cohort keeps its answers, and each row would otherwise have its own copy of the same texts.</summary>
+    private static async Task<List<SavedAnswer>> ShareStrings(
+        IAsyncEnumerable<SavedAnswer> rows, CancellationToken cancel)
+    {
+        var strings = new Dictionary<string, string>(StringComparer.Ordinal);
+        var answers = new List<SavedAnswer>();
+        await foreach (var row in rows.WithCancellation(cancel))
+        {
+            answers.Add(row with
+            {
+                Section = Share(row.Section),
+                SectionTitle = Share(row.SectionTitle),
+                ContentHash = Share(row.ContentHash),
+            });
+        }
+
+        return answers;
+
+        string Share(string text) => strings.TryAdd(text, text) ? text : strings[text];
     }
 
     private static async Task<List<AttemptMetadata>> LoadMetadata(

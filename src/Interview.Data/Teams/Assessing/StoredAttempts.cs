@@ -82,26 +82,75 @@ internal sealed record StoredAttempts(
                 var isLastTry = attempt.Answers.ElementAtOrDefault(index + 1)?.Index != answer.Index;
                 if (isLastTry)
                 {
-                    var sectionIndex = int.Parse(answer.Section, CultureInfo.InvariantCulture) - 1;
                     var original = itemsByHash[Map.GetOriginalHash(answer.ContentHash)];
-                    var slot = SetSlot.Take(freeSlots, sectionIndex, original, answer.SetRow);
-                    var section = Set.Definition.Sections[slot?.Section ?? sectionIndex];
-                    var item = BuildItem(answer, histories[original.ContentHash], section, slot, tookMs, drawsVariants);
+                    var slot = SetSlot.Take(freeSlots, GetSectionIndex(answer), original, answer.SetRow);
+                    var took = TimeSpan.FromMilliseconds(tookMs);
+                    var item = BuildItem(answer, histories[original.ContentHash], slot, took, drawsVariants);
                     items.Add(ReviewScoring.ApplyGrades(item, attempt.Sitting, Assessment.HasOneReviewer));
                     tookMs = 0;
                 }
             }
 
-            var hasExclusions = items.Exists(item => item.IsLeftOut);
-            return new GradedAttempt(attempt.Sitting, hasExclusions ? ApplyExclusions(items) : [.. items]);
+            return new GradedAttempt(attempt.Sitting, ApplyExclusions(items));
         });
     }
 
-    /// <summary>Removes excluded questions' points.</summary>
+    /// <summary>Returns what <see cref="Rescore(IEnumerable{GradedAttempt}, StoredAttempts)"/> needs.</summary>
+    /// <param name="earlier">An earlier load of other attempts, which may have been asked other texts.</param>
+    public StoredAttempts WithoutAnswers(StoredAttempts? earlier)
+    {
+        var texts = Texts.UnionBy(earlier?.Texts ?? [], text => text.Key, StringComparer.Ordinal);
+        return this with { Attempts = [], Texts = texts.ToDictionary(StringComparer.Ordinal) };
+    }
+
+    /// <summary>Re-scores only the questions whose texts, keys, or points differ from the earlier ones.</summary>
+    /// <param name="earlier">What the attempts were graded by.</param>
+    public List<GradedAttempt> Rescore(IEnumerable<GradedAttempt> attempts, StoredAttempts earlier)
+    {
+        var changed = Set.Items.Select(item => item.ContentHash)
+            .Where(hash => DescribeKeys(hash) != earlier.DescribeKeys(hash))
+            .ToHashSet(StringComparer.Ordinal);
+        var isUnchanged = changed.Count == 0 && Assessment.UpdatedVersion == earlier.Assessment.UpdatedVersion
+            && Map.Points.SequenceEqual(earlier.Map.Points);
+        return isUnchanged ? [.. attempts] : Rescore(attempts, changed, drawsVariants: false);
+    }
+
+    /// <summary>Re-scores the answers to some questions. An attempt that needs no change stays the same.</summary>
+    /// <param name="hashes">The hashes of the questions' original texts.</param>
+    /// <param name="drawsVariants">Whether to generate each candidate's variant of those questions.</param>
+    public List<GradedAttempt> Rescore(IEnumerable<GradedAttempt> attempts, HashSet<string> hashes, bool drawsVariants)
+    {
+        var slots = SetSlot.ListForSet(Set);
+        var histories = Texts.Where(text => hashes.Contains(text.Key))
+            .ToDictionary(text => text.Key, text => GetHistory(text.Value), StringComparer.Ordinal);
+        return [.. attempts.Select(RescoreAttempt)];
+
+        GradedAttempt RescoreAttempt(GradedAttempt attempt)
+        {
+            List<AttemptItem>? items = null;
+            for (var index = 0; index < attempt.Items.Length; index++)
+            {
+                var item = attempt.Items[index];
+                var slot = item.Slot is null ? null : slots[item.Slot.Number];
+                var isInPlace = slot?.Points == item.Slot?.Points && item.Section == GetSectionTitle(item.Saved, slot);
+                if (histories.TryGetValue(item.ContentHash, out var history) || !isInPlace)
+                {
+                    var built = BuildItem(item.Saved, history ?? item.History, slot, item.Took, drawsVariants);
+                    items ??= [.. attempt.Items];
+                    items[index] = ReviewScoring.ApplyGrades(built, attempt.Metadata, Assessment.HasOneReviewer);
+                }
+            }
+
+            return items is null ? attempt : new GradedAttempt(attempt.Metadata, ApplyExclusions(items));
+        }
+    }
+
+    /// <summary>Removes excluded questions' points, and restores those of questions that count again.</summary>
     private static ImmutableArray<AttemptItem> ApplyExclusions(List<AttemptItem> items)
     {
-        var keptPoints = items.Where(item => !item.IsLeftOut).Sum(item => item.Points);
-        var lostPoints = items.Where(item => item is { IsLeftOut: true, IsDrawn: true }).Sum(item => item.Points);
+        var hasExclusions = items.Exists(item => item.IsLeftOut);
+        var keptPoints = items.Where(item => !item.IsLeftOut).Sum(item => item.SetPoints);
+        var lostPoints = items.Where(item => item is { IsLeftOut: true, IsDrawn: true }).Sum(item => item.SetPoints);
         return [.. items.Select(Reweight)];
 
         AttemptItem Reweight(AttemptItem item)
@@ -111,17 +160,37 @@ internal sealed record StoredAttempts(
                 return item with { Points = 0, Score = item.Score ?? 0, IsBeingJudged = false };
             }
 
-            return item with { Points = CandidateScore.Reweight(item.Points, keptPoints, lostPoints) };
+            var points = item.SetPoints;
+            if (hasExclusions)
+            {
+                points = CandidateScore.Reweight(points, keptPoints, lostPoints);
+            }
+
+            return points.Equals(item.Points) ? item : item with { Points = points };
         }
     }
+
+    private static int GetSectionIndex(SavedAnswer answer) =>
+        int.Parse(answer.Section, CultureInfo.InvariantCulture) - 1;
 
     private static Question? FindLaterWording(KeyHistory history, Question asked) =>
         asked is OpenQuestion && !TextComparison.HasVariant(history.Latest, asked)
             ? history.Latest.DrawLike(asked)
             : null;
 
+    /// <summary>Returns a value that changes with a question's updates and corrections.</summary>
+    private (string Texts, string Corrections) DescribeKeys(string hash) => (
+        string.Concat(Map.Texts.Where(text => text.OriginalHash == hash)),
+        CorrectionEntry.Serialize(GetCorrections(hash).Select(correction => correction.Entry)));
+
+    private SetSection GetSection(SavedAnswer answer, SetSlot? slot) =>
+        Set.Definition.Sections[slot?.Section ?? GetSectionIndex(answer)];
+
+    private string GetSectionTitle(SavedAnswer answer, SetSlot? slot) =>
+        Assessment.UpdatedVersion is null ? GetSection(answer, slot).Title : answer.SectionTitle;
+
     private AttemptItem BuildItem(
-        SavedAnswer answer, KeyHistory history, SetSection section, SetSlot? slot, long tookMs, bool drawsVariant)
+        SavedAnswer answer, KeyHistory history, SetSlot? slot, TimeSpan took, bool drawsVariant)
     {
         var isUpdated = history.Original.ContentHash != answer.ContentHash;
         var saved = ReadAnswer(answer, drawsVariant || isUpdated || !history.Corrections.IsEmpty);
@@ -130,19 +199,20 @@ internal sealed record StoredAttempts(
         var isUndecided = answer.Verdict is StoredVerdicts.Pending or StoredVerdicts.Unknown;
         return new AttemptItem(
             answer.Index,
-            Assessment.UpdatedVersion is null ? section.Title : answer.SectionTitle,
+            GetSectionTitle(answer, slot),
             saved.Question,
             history.Original.ContentHash,
-            slot?.Points ?? section.Points,
+            slot?.Points ?? GetSection(answer, slot).Points,
             scoring.AcceptsReread ? answer.Reread ?? saved.Response : saved.Response,
             isUndecided ? null : result.Score,
-            TimeSpan.FromMilliseconds(tookMs))
+            took)
         {
             Solution = drawsVariant ? history.FindSolution(result.Question) : result.Question,
             LaterWording = drawsVariant ? FindLaterWording(history, saved.Question) : null,
             History = history,
             Scoring = scoring,
             Asked = saved,
+            Saved = answer,
             OriginalId = history.Original.Id,
             Slot = slot,
             Uncounted = UncountedText.Of(answer.Draft, answer.DraftLateSeconds, saved.Response is not null),

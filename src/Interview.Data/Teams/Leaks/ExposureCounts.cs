@@ -11,11 +11,21 @@ public sealed class ExposureCounts : IDisposable
     private const int MaxCachedQuestions = 50_000;
 
     private readonly MemoryCache _teams = new(new MemoryCacheOptions { SizeLimit = MaxCachedQuestions });
+    private readonly LoadQueue<IReadOnlyDictionary<string, int>> _loads = new();
 
     /// <summary>Returns the counts by question ID.</summary>
     /// <param name="sessions">All of the team's sessions, which an index is enough to count.</param>
     /// <param name="attempts">Those that aren't colleagues' trials.</param>
-    internal async Task<IReadOnlyDictionary<string, int>> Load(
+    internal Task<IReadOnlyDictionary<string, int>> Load(
+        TeamContext work,
+        IQueryable<SessionRow> sessions,
+        IQueryable<SessionRow> attempts,
+        CancellationToken cancel) =>
+        _loads.Run(work.TeamId, _ => Update(work, sessions, attempts, cancel), cancel);
+
+    public void Dispose() => _teams.Dispose();
+
+    private async Task<IReadOnlyDictionary<string, int>> Update(
         TeamContext work, IQueryable<SessionRow> sessions, IQueryable<SessionRow> attempts, CancellationToken cancel)
     {
         var cached = _teams.Get<Entry>(work.TeamId);
@@ -48,8 +58,6 @@ public sealed class ExposureCounts : IDisposable
         _teams.Set(work.TeamId, new Entry(starts, anonymousCopies, counts), options);
         return counts;
     }
-
-    public void Dispose() => _teams.Dispose();
 
     private sealed record Entry(Watermark Starts, int AnonymousCopies, Dictionary<string, int> Counts);
 }

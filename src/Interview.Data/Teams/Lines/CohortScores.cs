@@ -12,15 +12,16 @@ internal sealed class CohortScores
     private readonly DrawLuck _luck;
 
     /// <summary>Computes the scores from the fully scored attempts.</summary>
-    public CohortScores(StoredAttempts stored, List<GradedAttempt> attempts, StoredEstimates estimates)
+    public CohortScores(StoredAttempts stored, IEnumerable<GradedAttempt> attempts, StoredEstimates estimates)
     {
         var slots = stored.Slots;
         TypedPassingScore = TypedPassingScores.FindTyped(stored);
         var passingScore = TypedPassingScore is { } typed
             ? new CutScore(typed, Error: 0, [])
             : estimates.ComputePassingScore(slots);
-        var scored = attempts.FindAll(attempt => attempt is { IsTrial: false, IsScored: true })
-            .ConvertAll(attempt => attempt.SlotScores);
+        var scored = attempts.Where(attempt => attempt is { IsTrial: false, IsScored: true })
+            .Select(attempt => attempt.SlotScores)
+            .ToList();
         MaxPoints = slots.Sum(slot => slot.Points);
         Test = ComputeReliability(slots, scored);
         Precision = Precision.Compute(slots.Select(slot => slot.Points), Test, passingScore);

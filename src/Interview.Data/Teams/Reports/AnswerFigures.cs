@@ -1,13 +1,14 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Interview.Data.Teams.Assessing;
+using Interview.Practice.Scoring;
 using Interview.Questions;
 using Interview.Questions.Kinds;
 
 namespace Interview.Data.Teams.Reports;
 
 /// <summary>What one answer contributes to its question's <see cref="ItemReport"/>.</summary>
-internal sealed class AnswerFigures(GradedAttempt attempt, AttemptItem item)
+internal readonly struct AnswerFigures(AttemptItem item, double restScore)
 {
     public AttemptItem Item { get; } = item;
 
@@ -20,20 +21,54 @@ internal sealed class AnswerFigures(GradedAttempt attempt, AttemptItem item)
     public bool IsMisscored { get; } = item.Scoring.IsMisscored && !item.IsLeftOut;
 
     /// <summary>The fraction of points that the candidate earned on all other graded questions.</summary>
-    public double RestScore { get; } =
-        GradedAttempt.SumScores(attempt.Items.Where(other => other.Index != item.Index)).Share;
+    public double RestScore { get; } = restScore;
 
     /// <summary>The options by text, because an answer that a correction couldn't migrate has other indexes.</summary>
-    public ImmutableArray<RichText> ChosenOptions { get; } = [.. GetChosenOptions(item)];
+    public ImmutableArray<RichText> ChosenOptions { get; } = GetChosenOptions(item);
 
-    private static IEnumerable<RichText> GetChosenOptions(AttemptItem item)
+    public static AnswerFigures[] List(ImmutableArray<AttemptItem> items)
+    {
+        var earned = items.Select(item => (item.Score ?? 0) * item.Points).ToArray();
+        var possible = items.Select(item => item.Score is null ? 0 : item.Points).ToArray();
+        var figures = new AnswerFigures[items.Length];
+        for (var index = 0; index < items.Length; index++)
+        {
+            var rest = new CandidateScore(SumOthers(earned, index), SumOthers(possible, index));
+            figures[index] = new AnswerFigures(items[index], rest.Share);
+        }
+
+        return figures;
+    }
+
+    /// <summary>Subtracting from the total would round differently, and so separate candidates who tie.</summary>
+    private static double SumOthers(double[] values, int skipped)
+    {
+        var sum = 0.0;
+        for (var index = 0; index < values.Length; index++)
+        {
+            sum += index == skipped ? 0 : values[index];
+        }
+
+        return sum;
+    }
+
+    private static ImmutableArray<RichText> GetChosenOptions(AttemptItem item)
     {
         if (item.Scoring.Result is not { Question: ChoiceQuestion choice, Response: { } response })
         {
             return [];
         }
 
-        return response.Split(',').Select(text => int.Parse(text, CultureInfo.InvariantCulture))
-            .Where(index => index < choice.Options.Length).Select(index => choice.Options[index].Text);
+        var chosen = ImmutableArray<RichText>.Empty;
+        foreach (var range in response.AsSpan().Split(','))
+        {
+            var index = int.Parse(response.AsSpan(range), CultureInfo.InvariantCulture);
+            if (index < choice.Options.Length)
+            {
+                chosen = chosen.Add(choice.Options[index].Text);
+            }
+        }
+
+        return chosen;
     }
 }

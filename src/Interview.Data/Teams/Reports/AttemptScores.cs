@@ -50,7 +50,8 @@ internal static class AttemptScores
     public static ImmutableArray<(int Key, Tally Tally)> TallyByLevel(GradedAttempt attempt) =>
         Tally.By(ListGraded(attempt), item => item.Question.Level, item => item.Score!.Value);
 
-    private static string GetModuleSlug(string topic) => topic.Split('/')[0];
+    private static string GetModuleSlug(string topic) =>
+        topic.IndexOf('/', StringComparison.Ordinal) is >= 0 and var slash ? topic[..slash] : topic;
 
     private static (double Low, double High)? EstimateRange(GradedAttempt attempt)
     {

@@ -12,7 +12,7 @@ internal sealed class Cohort
     private const int MaxViews = 8;
     private const long BytesPerCohort = 10_000;
     private const long BytesPerAttempt = 3500;
-    private const long BytesPerItem = 500;
+    private const long BytesPerItem = 600;
 
     private readonly ConcurrentDictionary<CohortViewKey, CohortView> _views = new();
     private readonly ImmutableSortedDictionary<Guid, GradedAttempt> _bySession;
@@ -23,14 +23,23 @@ internal sealed class Cohort
     public Cohort(Cohort? previous, IReadOnlySet<Guid> changed, StoredAttempts stored, StoredEstimates estimates)
     {
         var before = previous?._bySession ?? ImmutableSortedDictionary<Guid, GradedAttempt>.Empty;
-        var removed = changed.Where(before.ContainsKey).Select(session => before[session]);
+        var kept = before.RemoveRange(changed);
+        Stored = stored.WithoutAnswers(previous?.Stored);
+        if (previous is not null)
+        {
+            var rescored = Stored.Rescore(kept.Values, previous.Stored)
+                .Where(attempt => !ReferenceEquals(attempt, kept[attempt.Session]));
+            kept = kept.SetItems(rescored.ToDictionary(attempt => attempt.Session));
+        }
+
         var added = stored.Grade(drawsVariants: false);
-        _bySession = before.RemoveRange(changed).AddRange(added.ToDictionary(attempt => attempt.Session));
+        _bySession = kept.AddRange(added.ToDictionary(attempt => attempt.Session));
 
         // Summing in the same order gives every node the same figures, to the last bit.
         var attempts = _bySession.Values.ToList();
         Attempts = attempts;
         Slots = stored.Slots;
+        Estimates = estimates;
         CohortScores = new CohortScores(stored, attempts, estimates);
         Scale = ScoreScale.Of(Slots, CohortScores, estimates);
         Trial = TrialGroup.Of(attempts, Scale.Line);
@@ -41,9 +50,15 @@ internal sealed class Cohort
                 .Union(estimates.Judges.Select(judge => judge.Member))
                 .Union(previous?.Contributors ?? []),
         ];
+        var removed = changed.Where(before.ContainsKey).Select(session => before[session]);
         EstimatedBytes =
             (previous?.EstimatedBytes ?? BytesPerCohort) + added.Sum(EstimateBytes) - removed.Sum(EstimateBytes);
     }
+
+    /// <summary>The set, texts, and corrections that score the attempts. It has no answers.</summary>
+    public StoredAttempts Stored { get; }
+
+    public StoredEstimates Estimates { get; }
 
     public IReadOnlyList<GradedAttempt> Attempts { get; }
 
@@ -64,6 +79,16 @@ internal sealed class Cohort
 
     public GradedAttempt? Find(Guid session) => _bySession.GetValueOrDefault(session);
 
+    /// <summary>Returns the attempts with each candidate's own variant of some questions.</summary>
+    /// <param name="hashes">The hashes of the questions' original texts.</param>
+    public List<GradedAttempt> DrawVariants(IEnumerable<string> hashes)
+    {
+        // Only answers to an original text can lack their variant.
+        var varying = hashes.Where(hash => Stored.Texts.GetValueOrDefault(hash)?.Family is not null)
+            .ToHashSet(StringComparer.Ordinal);
+        return varying.Count == 0 ? [.. Attempts] : Stored.Rescore(Attempts, varying, drawsVariants: true);
+    }
+
     public int CountAwaitingGrade(Guid member) =>
         AwaitingGrades.Sum(attempt => attempt.ListAwaitingGrade(member).Count());
 
@@ -81,7 +106,8 @@ internal sealed class Cohort
 
     private static long EstimateItemBytes(AttemptItem item)
     {
-        var characters = (item.Response?.Length ?? 0) + (item.FailedCode?.Length ?? 0);
+        var characters = (item.Saved.Response?.Length ?? 0) + (item.Saved.Draft?.Length ?? 0)
+            + (item.FailedCode?.Length ?? 0);
         return BytesPerItem + (sizeof(char) * characters);
     }
 }
@@ -92,10 +118,17 @@ internal sealed class Cohort
 /// <param name="Minutes">The time limit.</param>
 internal sealed record CohortViewKey(Guid? BlindGrader, bool HidesNames, int Minutes);
 
-/// <summary>The results for one <see cref="CohortViewKey"/>, each computed on first use.</summary>
+/// <summary>The results for one <see cref="CohortViewKey"/>, each computed once, on first use.</summary>
 internal sealed class CohortView
 {
-    public IReadOnlyList<RankedCandidate>? Ranking { get; set; }
+    private IReadOnlyList<RankedCandidate>? _ranking;
+    private AssessmentStatistics? _statistics;
+    private object? _rankingLock;
+    private object? _statisticsLock;
 
-    public AssessmentStatistics? Statistics { get; set; }
+    public IReadOnlyList<RankedCandidate> GetRanking(Func<IReadOnlyList<RankedCandidate>> compute) =>
+        LazyInitializer.EnsureInitialized(ref _ranking, ref _rankingLock, compute);
+
+    public AssessmentStatistics GetStatistics(Func<AssessmentStatistics> compute) =>
+        LazyInitializer.EnsureInitialized(ref _statistics, ref _statisticsLock, compute);
 }

@@ -11,6 +11,7 @@ namespace Interview.Data.Teams.Reports;
 /// must change it, usually with an audit entry, and <see cref="AttemptVersion"/> must include what that changes.
 /// </remarks>
 /// <param name="Rules">What every attempt's score depends on.</param>
+/// <param name="Keys">What only some questions' scores depend on: updates and corrections.</param>
 /// <param name="AuditEntries">Covers what members do: grades, estimates, and decisions.</param>
 /// <param name="AttemptEnds">Covers submissions and timeouts.</param>
 /// <param name="AnonymousCopies">Covers scheduled deletions, which share one audit entry.</param>
@@ -18,7 +19,8 @@ namespace Interview.Data.Teams.Reports;
 /// <param name="RemovedAccounts">Covers account merges, which move grades and estimates.</param>
 /// <param name="PassingScore">The typed passing score, from a row that was read before the counts.</param>
 internal sealed record CohortVersion(
-    (int SetVersion, bool HasOneReviewer, string Corrections) Rules,
+    (int SetVersion, bool HasOneReviewer) Rules,
+    (int? UpdatedVersion, string? VersionMap, string Corrections) Keys,
     Watermark AuditEntries,
     Watermark AttemptEnds,
     int AnonymousCopies,
@@ -47,7 +49,8 @@ internal sealed record CohortVersion(
             : await db.Accounts.Select(row => row.Id).Where(id => contributors.Contains(id)).ToListAsync(cancel);
         var corrections = await LoadCorrections(db, assessment.Id, cancel);
         return new CohortVersion(
-            (assessment.GetCurrentVersion(), assessment.HasOneReviewer, corrections),
+            (assessment.Version, assessment.HasOneReviewer),
+            (assessment.UpdatedVersion, assessment.VersionMap, corrections),
             await Watermark.Load(entries.Select(row => (DateTimeOffset?)row.At), previous?.AuditEntries, cancel),
             await Watermark.Load(ends, previous?.AttemptEnds, cancel),
             await copies.CountAsync(cancel),

@@ -12,10 +12,11 @@ namespace Interview.Data.Teams.Reports;
 /// Holds all attempts at an assessment and previews how corrections to one question would affect them.
 /// </summary>
 /// <param name="Asked">The question as candidates were asked it.</param>
-/// <param name="Stored">The attempts.</param>
-/// <param name="Estimates">The estimates that determine the passing score.</param>
-internal sealed record CorrectionPlanner(Question Asked, StoredAttempts Stored, StoredEstimates Estimates)
+/// <param name="Cohort">The attempts, as they're scored now.</param>
+internal sealed record CorrectionPlanner(Question Asked, Cohort Cohort)
 {
+    public StoredAttempts Stored => Cohort.Stored;
+
     /// <summary>The question's corrections so far, the oldest first.</summary>
     public ImmutableArray<Correction> Corrections => Stored.GetCorrections(Asked.ContentHash);
 
@@ -38,7 +39,7 @@ internal sealed record CorrectionPlanner(Question Asked, StoredAttempts Stored, 
             return null;
         }
 
-        var before = Stored.Grade(drawsVariants: true);
+        var before = Cohort.DrawVariants([Asked.ContentHash]);
         if (request.LeavesOut)
         {
             var exclusion = Correction.CreateExclusion(GradingVersion);
@@ -55,7 +56,7 @@ internal sealed record CorrectionPlanner(Question Asked, StoredAttempts Stored, 
     }
 
     public CorrectionPreview PreviewUndo() =>
-        BuildPreview(Stored.Grade(drawsVariants: true), Corrections[..^1], added: null);
+        BuildPreview(Cohort.DrawVariants([Asked.ContentHash]), Corrections[..^1], added: null);
 
     /// <summary>Lists the candidates whose answer doesn't fit the corrected text, and so keeps its score.</summary>
     private static ImmutableArray<ScoreChange> ListUnmapped(
@@ -160,9 +161,9 @@ internal sealed record CorrectionPlanner(Question Asked, StoredAttempts Stored, 
         List<GradedAttempt> before, ImmutableArray<Correction> corrections, Correction? added)
     {
         var changed = Stored with { Corrections = Stored.Corrections.SetItem(Asked.ContentHash, corrections) };
-        var after = changed.Grade(drawsVariants: true);
-        var scoresBefore = new CohortScores(Stored, before, Estimates);
-        var scoresAfter = new CohortScores(changed, after, Estimates);
+        var after = changed.Rescore(before, [Asked.ContentHash], drawsVariants: true);
+        var scoresBefore = Cohort.CohortScores;
+        var scoresAfter = new CohortScores(changed, after, Cohort.Estimates);
         var comparisons = before.Zip(after)
             .Where(pair => pair.First is { Candidate: not null, IsTrial: false })
             .OrderBy(pair => pair.First.Candidate!.Number)
@@ -180,9 +181,7 @@ internal sealed record CorrectionPlanner(Question Asked, StoredAttempts Stored, 
             Changes: [.. changes],
             Kept: added is null ? [] : ListUnmapped(comparisons, changed.GetHistory(Asked), added))
         {
-            Scales = (
-                Before: ScoreScale.Of(Stored.Slots, scoresBefore, Estimates),
-                After: ScoreScale.Of(changed.Slots, scoresAfter, Estimates)),
+            Scales = (Before: Cohort.Scale, After: ScoreScale.Of(changed.Slots, scoresAfter, Cohort.Estimates)),
         };
     }
 

@@ -4,7 +4,6 @@ using Interview.Data.Sessions;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Items;
-using Interview.Data.Teams.Lines;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Teams.Webhooks;
@@ -23,7 +22,7 @@ public sealed class Corrections(
     IQuestionSource bank,
     ReservedQuestionPolicy reserved,
     QuestionSnapshots questions,
-    GradedAttempts attempts)
+    CohortCache cohorts)
 {
     /// <summary>The maximum length of a correction's reason, in characters.</summary>
     public const int MaxReasonLength = 500;
@@ -286,8 +285,6 @@ public sealed class Corrections(
 
         return new CorrectionPlanner(
             await questions.Load(work.Db, asked.Question, hash, cancel),
-            await attempts.LoadStored(
-                work.Db, row, GradedAttempts.QueryFinishedIds(work.Db, assessment, work.Now), only: null, cancel),
-            await StoredEstimates.Load(work.Db, assessment, cancel));
+            await cohorts.Load(work, row, cancel));
     }
 }

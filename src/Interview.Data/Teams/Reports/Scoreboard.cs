@@ -48,16 +48,16 @@ internal sealed class Scoreboard
         _unscored.Count == 0 ? CachedRanking : [.. CachedRanking.Select(HideDecisionIfUnscored)];
 
     /// <summary>The ranking with all decisions, which readers share.</summary>
-    private IReadOnlyList<RankedCandidate> CachedRanking => _view.Ranking ??=
+    private IReadOnlyList<RankedCandidate> CachedRanking => _view.GetRanking(() =>
     [
         .. Attempts.Select(Summarize)
             .OrderByDescending(ranked => new CandidateScore(ranked.Points, ranked.Highest).RankingShare)
             .ThenBy(ranked => ranked.Highest > 0) // An ungraded attempt ranks above one that scored zero.
             .ThenBy(ranked => ranked.Number),
-    ];
+    ]);
 
-    public AssessmentStatistics Statistics => _view.Statistics ??= AssessmentStatistics.Compute(
-        Cohort.Attempts.Where(attempt => !attempt.IsTrial).Select(RedactIfBlind));
+    public AssessmentStatistics Statistics => _view.GetStatistics(() => AssessmentStatistics.Compute(
+        Cohort.Attempts.Where(attempt => !attempt.IsTrial).Select(RedactIfBlind)));
 
     public AssessmentOverview Overview => new([.. Ranking], Statistics, Scale, Cohort.Trial)
     {

@@ -52,13 +52,12 @@ internal static class ComparableUpdate
     }
 
     /// <summary>Lists the candidates whose total or group changes.</summary>
-    public static CorrectionPreview Compare(StoredAttempts before, StoredAttempts after, StoredEstimates estimates)
+    public static CorrectionPreview Compare(Cohort before, StoredAttempts after)
     {
-        var oldAttempts = before.Grade(drawsVariants: false);
-        var newAttempts = after.Grade(drawsVariants: false);
-        var oldScores = new CohortScores(before, oldAttempts, estimates);
-        var newScores = new CohortScores(after, newAttempts, estimates);
-        var changes = oldAttempts.Zip(newAttempts)
+        var newAttempts = after.Rescore(before.Attempts, before.Stored);
+        var oldScores = before.CohortScores;
+        var newScores = new CohortScores(after, newAttempts, before.Estimates);
+        var changes = before.Attempts.Zip(newAttempts)
             .Where(pair => pair.First is { Candidate: not null, IsTrial: false })
             .OrderBy(pair => pair.First.Candidate!.Number)
             .Select(pair => ScoreChange.Between(pair.First, pair.Second) with
@@ -66,10 +65,9 @@ internal static class ComparableUpdate
                 Groups = (oldScores.FindGroup(pair.First), newScores.FindGroup(pair.Second)),
             })
             .Where(change => change.ChangesScore || change.ChangesGroup);
-        return new CorrectionPreview(before.Assessment.Terms.Title, [.. changes], Kept: [])
+        return new CorrectionPreview(after.Assessment.Terms.Title, [.. changes], Kept: [])
         {
-            Scales = (
-                ScoreScale.Of(before.Slots, oldScores, estimates), ScoreScale.Of(after.Slots, newScores, estimates)),
+            Scales = (before.Scale, ScoreScale.Of(after.Slots, newScores, before.Estimates)),
         };
     }
 

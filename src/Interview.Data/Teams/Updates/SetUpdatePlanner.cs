@@ -1,6 +1,5 @@
 using Interview.Data.Model;
 using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Lines;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Questions;
@@ -9,7 +8,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Updates;
 
 /// <summary>Re-scores outside a transaction, and commits the result only if it still holds.</summary>
-public sealed class SetUpdatePlanner(PendingEditLoader loader, GradedAttempts attempts)
+public sealed class SetUpdatePlanner(PendingEditLoader loader, GradedAttempts attempts, CohortCache cohorts)
 {
     /// <summary>Plans the update of a set's open tests, or returns null if it has none.</summary>
     /// <param name="request">The member's choices. The plan's own request has the current basis.</param>
@@ -91,7 +90,8 @@ public sealed class SetUpdatePlanner(PendingEditLoader loader, GradedAttempts at
         TeamContext work, SetUpdatePlan update, AssessmentRow test, CancellationToken cancel)
     {
         var activity = await TestActivity.Load(work.Db, test.Id, cancel);
-        var stored = await LoadAttempts(work, test, only: _ => false, cancel);
+        var finished = GradedAttempts.QueryFinishedIds(work.Db, test.Id, work.Now);
+        var stored = await attempts.LoadStored(work.Db, test, finished, only: _ => false, cancel);
         if (activity.Attempts == 0)
         {
             return new TestUpdatePlan(stored, activity, EditEffect.Comparable);
@@ -112,20 +112,26 @@ public sealed class SetUpdatePlanner(PendingEditLoader loader, GradedAttempts at
         // An attempt that finishes between these reads is in both, so none is missed.
         var version = await ScoreVersion.Load(work, test.Id, cancel);
         var running = await GradedAttempts.CountRunning(work.Db, test.Id, work.Now, cancel);
-        var before = await LoadAttempts(work, test, only: null, cancel);
-        var asked = new AskedTexts(test.Id, keys.Count == 0 ? [] : before.Grade(drawsVariants: true), running);
+        var cohort = await cohorts.Load(work, test, cancel);
+        var edited = update.Pending.Questions.Select(edit => stored.Map.GetOriginalHash(edit.Before.ContentHash));
+        var asked = new AskedTexts(test.Id, cohort.DrawVariants(edited), running);
         var reaches = keys.ConvertAll(key => key.Decide(asked, update.Request.Choices));
         plan = plan with
         {
-            Before = before,
+            Before = stored.WithoutAnswers(cohort.Stored),
             ScoreVersion = version,
             EarlierTexts = [.. reaches.SelectMany(reach => reach.EarlierTexts)],
         };
-        return await PlanRescoring(work, update, plan, reaches, cancel);
+        return await PlanRescoring(work, update, plan, reaches, cohort, cancel);
     }
 
     private async Task<TestUpdatePlan> PlanRescoring(
-        TeamContext work, SetUpdatePlan update, TestUpdatePlan plan, List<KeyReach> keys, CancellationToken cancel)
+        TeamContext work,
+        SetUpdatePlan update,
+        TestUpdatePlan plan,
+        List<KeyReach> keys,
+        Cohort cohort,
+        CancellationToken cancel)
     {
         var removed = await LoadRemoved(work, plan.Before, update.Pending.Rows, cancel);
         var after = ComparableUpdate.Apply(plan.Before, update.Pending, keys, removed, update.DecisionId);
@@ -143,14 +149,9 @@ public sealed class SetUpdatePlanner(PendingEditLoader loader, GradedAttempts at
             return plan with { After = after };
         }
 
-        var estimates = await StoredEstimates.Load(work.Db, plan.Test.Id, cancel);
-        var scores = ComparableUpdate.Compare(plan.Before, after, estimates);
+        var scores = ComparableUpdate.Compare(cohort, after);
         return plan with { Effect = EditEffect.Rescored, After = after, Scores = scores };
     }
-
-    private Task<StoredAttempts> LoadAttempts(
-        TeamContext work, AssessmentRow test, Func<SnapshotItem, bool>? only, CancellationToken cancel) =>
-        attempts.LoadStored(work.Db, test, GradedAttempts.QueryFinishedIds(work.Db, test.Id, work.Now), only, cancel);
 
     private async Task<List<Question>> LoadRemoved(
         TeamContext work, StoredAttempts stored, RowComparison rows, CancellationToken cancel)

@@ -107,7 +107,8 @@ internal sealed class Step05SwappedAnswers(
     {
         var test = before.Stored.Assessment;
         var estimates = await StoredEstimates.Load(work.Db, test.Id, cancel);
-        var changes = ComparableUpdate.Compare(before.Convert(), after.Convert(), estimates).Changes;
+        var cohort = new Cohort(previous: null, ImmutableHashSet<Guid>.Empty, before.Convert(), estimates);
+        var changes = ComparableUpdate.Compare(cohort, after.Convert()).Changes;
         if (changes.IsEmpty)
         {
             return;

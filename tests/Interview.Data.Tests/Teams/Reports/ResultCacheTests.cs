@@ -9,6 +9,7 @@ using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Teams.Lines;
+using Interview.Data.Tests.Teams.Updates;
 using Interview.Questions.Kinds.Open;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
@@ -160,6 +161,68 @@ public abstract class ResultCacheTests(Database database)
     }
 
     [Fact]
+    public async Task Concurrent_requests_read_the_answers_once()
+    {
+        var round = await CreateWithDraw();
+        await round.AddAttempt(["By votes.", "0", "0"]);
+
+        var queries = await QueryLog.Capture<AssessmentReports>(database, reports => Task.WhenAll(
+            Enumerable.Range(0, 8).Select(_ =>
+                Task.Run(() => reports.GetOverview(round.Team.Owner, round.Team.Id, round.Id, Cancel), Cancel))));
+
+        Assert.Single(queries, query => query.Contains("estimates", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task Excluding_each_question_and_undoing_it_equals_a_fresh_load()
+    {
+        var round = await CreateWithDraw();
+        for (var number = 0; number < 6; number++)
+        {
+            var attempt = await round.AddAttempt(["By votes.", $"{number % 2}", $"{number % 3}"]);
+            await round.Marks(round.Team.Curator, attempt, 0, [.. Enumerable.Range(0, number % 4)]);
+        }
+
+        database.Clock.Advance(TimeSpan.FromHours(1));
+        var before = await Load(round, round.Service<CohortCache>(), round.Team.Viewer);
+        foreach (var item in before.Statistics.Items)
+        {
+            var exclusion = new CorrectionRequest(item.ContentHash, item.ContentHash) { LeavesOut = true };
+            Assert.Equal(TeamOutcome.Succeeded, await round.Applies(exclusion));
+            await AssertRescored(round.Team, round.Id, before);
+            Assert.Equal(TeamOutcome.Succeeded, await round.Undoes(item.Question, 1));
+            Assert.Equal(Describe(before), Describe(await AssertRescored(round.Team, round.Id, before)));
+        }
+    }
+
+    [Fact]
+    public async Task Updates_and_corrections_rescore_only_their_question_and_equal_a_fresh_load()
+    {
+        var test = await OpenTest.Create(database);
+        await test.Take("0", "0");
+        await test.Take("1", "0");
+        database.Clock.Advance(TimeSpan.FromHours(1));
+        var before = await Load(test.Team, test.Id, test.Get<CohortCache>(), test.Team.Viewer);
+
+        await test.Edit(OpenTest.Fixed);
+        await test.Undo(await test.Update());
+        await AssertRescored(test.Team, test.Id, before);
+        await test.Update();
+        await AssertRescored(test.Team, test.Id, before);
+        await test.Edit("Which one elects?\n\n- [ ] Raft\n- [x] FTP");
+        await test.Update(await test.ConfirmAll());
+        var after = await AssertRescored(test.Team, test.Id, before);
+
+        Assert.Equal("1/2, 2/2", await test.GetScores());
+        Assert.Same(before.Cohort.Attempts[0].Items[1], after.Cohort.Attempts[0].Items[1]);
+
+        await test.SetRows(test.First, test.Second with { Points = 3 });
+        await test.Update();
+        await AssertRescored(test.Team, test.Id, before);
+        Assert.Equal("3/4, 4/4", await test.GetScores());
+    }
+
+    [Fact]
     public async Task A_new_result_and_a_grade_are_found_without_comparing_every_attempt()
     {
         var round = await CreateWithDraw();
@@ -260,12 +323,37 @@ public abstract class ResultCacheTests(Database database)
     private static async Task<T> Read<T>(ScriptedRound round, Func<TeamContext, Task<T>> read) =>
         (await round.Service<TeamAuthorizer>().Read(round.Team.Owner, round.Team.Id, TeamRight.Read, read, Cancel))!;
 
-    private static async Task<Scoreboard> Load(ScriptedRound round, CohortCache cache, Guid reader) =>
-        (await round.Service<TeamAuthorizer>().Read(reader, round.Team.Id, TeamRight.Read, async work =>
+    /// <summary>Checks that the cache equals a fresh load, although it hasn't read any answer again.</summary>
+    private static async Task<Scoreboard> AssertRescored(TestTeam team, Guid test, Scoreboard earlier)
+    {
+        var services = team.Database.Services;
+        using var empty = new CohortCache(services.GetRequiredService<GradedAttempts>());
+        var cached = await Load(team, test, services.GetRequiredService<CohortCache>(), team.Viewer);
+        var fresh = await Load(team, test, empty, team.Viewer);
+        Assert.Equal(Describe(fresh), Describe(cached));
+        Assert.Equal(ListItems(fresh).Select(Summarize), ListItems(cached).Select(Summarize));
+        Assert.All(ListItems(earlier).Zip(ListItems(cached)), pair => Assert.Same(pair.First.Saved, pair.Second.Saved));
+        return cached;
+
+        static IEnumerable<AttemptItem> ListItems(Scoreboard board) =>
+            board.Cohort.Attempts.SelectMany(attempt => attempt.Items);
+
+        static object Summarize(AttemptItem item) =>
+            (item.Section, item.Points, item.Score, item.Response, item.MarksMissing, item.IsLeftOut);
+    }
+
+    private static Task<Scoreboard> Load(ScriptedRound round, CohortCache cache, Guid reader) =>
+        Load(round.Team, round.Id, cache, reader);
+
+    private static async Task<Scoreboard> Load(TestTeam team, Guid test, CohortCache cache, Guid reader)
+    {
+        var authorizer = team.Database.Services.GetRequiredService<TeamAuthorizer>();
+        return (await authorizer.Read(reader, team.Id, TeamRight.Read, async work =>
         {
-            var assessment = await work.QueryAssessment(round.Id).SingleAsync(Cancel);
+            var assessment = await work.QueryAssessment(test).SingleAsync(Cancel);
             return await Scoreboard.Load(cache, work, assessment, Cancel);
         }, Cancel))!;
+    }
 
     private static string[] Describe(Scoreboard board) =>
     [
