@@ -6,6 +6,11 @@ export function replaceUrl(url) {
   history.replaceState(history.state, "", url);
 }
 
+/** The pager is below the rows, so the next page would open at its end. */
+export function scrollToTable() {
+  document.getElementById("candidates")?.scrollIntoView();
+}
+
 /** @param {string} id The form's ID. @param {string} action @param {string} candidate */
 export function post(id, action, candidate) {
   const form = /** @type {HTMLFormElement} */ (document.getElementById(id));

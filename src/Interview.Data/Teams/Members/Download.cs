@@ -14,4 +14,7 @@ public enum Download
 
     /// <summary>The audit log.</summary>
     Log,
+
+    /// <summary>The rows of the candidates table, including people who were only invited.</summary>
+    Candidates,
 }

@@ -2,8 +2,8 @@ using Interview.Data.Emails;
 using Interview.Data.Model;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Marking;
+using Interview.Data.Teams.People;
 using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Rounds;
 using Interview.Data.Teams.Sets;
 using Microsoft.EntityFrameworkCore;
 
@@ -33,13 +33,18 @@ public sealed class DecisionMessages(TeamAuthorizer authorizer, EmailQueue queue
             return recipients.Count == 0 ? null : recipients;
         }, cancel);
 
-    /// <summary>Counts the candidates who are waiting to be told, for each test or set that has any.</summary>
-    public Task<IReadOnlyDictionary<RoundSource, int>?> CountUntold(
-        Guid user, Guid teamId, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyDictionary<RoundSource, int>>(user, teamId, TeamRight.Curate, async work =>
+    /// <summary>Counts the people who are waiting to be told a decision.</summary>
+    public Task<int?> CountUntold(Guid user, Guid teamId, CancellationToken cancel = default) =>
+        authorizer.Read<int?>(user, teamId, TeamRight.Curate, async work =>
         {
             var waiting = await new DecisionStatusReader(work, written, cancel).ListWaiting();
-            return waiting.CountBy(status => status.Source).ToDictionary();
+            if (waiting.Count < 2)
+            {
+                return waiting.Count;
+            }
+
+            var firstRecords = await CandidateIdentity.MapToFirstRecords(work, CandidateIdentity.QueryConnected(work));
+            return waiting.DistinctBy(status => firstRecords.GetValueOrDefault(status.Record, status.Record)).Count();
         }, cancel);
 
     /// <summary>Emails a message or records it as copied, and posts it on the candidates' test pages.</summary>

@@ -113,6 +113,13 @@ internal static class CandidateIdentity
         return people;
     }
 
+    /// <summary>Maps each record to the first of its person's records, which stands for the person.</summary>
+    public static async Task<Dictionary<Guid, Guid>> MapToFirstRecords(
+        TeamContext work, IQueryable<CandidateRow> rows) =>
+        (await ListPeople(work, rows))
+            .SelectMany(person => person, (person, record) => KeyValuePair.Create(record, person[0]))
+            .ToDictionary();
+
     /// <summary>Links records as belonging to one person. The caller passes all of that person's records.</summary>
     public static async Task Link(InterviewDb db, List<Guid> records)
     {

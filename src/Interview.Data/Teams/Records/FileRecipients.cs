@@ -3,6 +3,7 @@ using System.Globalization;
 using Interview.Data.Model;
 using Interview.Data.Teams.Keys;
 using Interview.Data.Teams.Members;
+using Interview.Data.Teams.Reports;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Records;
@@ -51,6 +52,12 @@ public sealed record FileRecipients(int Members, ImmutableArray<string> Systems,
                 return act.At >= firstInterviewAt;
             }
 
+            // The candidates table lists people from their invitation on.
+            if (act.Detail == nameof(Download.Candidates))
+            {
+                return act.At >= DecisionIds.GetTime(row.Id);
+            }
+
             var coversManyCandidates = act.Subject == row.AssessmentId || act.Subject == team;
             return !coversManyCandidates || GetDisclosureEnd(act) >= endedAt;
         }
@@ -79,8 +86,9 @@ public sealed record FileRecipients(int Members, ImmutableArray<string> Systems,
         return db.AuditEntries
             .Where(entryRow => entryRow.OrganizationId == team && DisclosureActions.Contains(entryRow.Act))
             .Where(entry => entry.Subject == row.Id || entry.Subject == row.AssessmentId || entry.Subject == team
-                || (entry.Detail == nameof(Download.Results) && db.LiveInterviews.Any(
-                    live => live.CandidateId == row.Id && live.SetId == entry.Subject && live.CreatedAt <= entry.At)))
+                || ((entry.Detail == nameof(Download.Results) || entry.Detail == nameof(Download.Candidates))
+                    && db.LiveInterviews.Any(live =>
+                        live.CandidateId == row.Id && live.SetId == entry.Subject && live.CreatedAt <= entry.At)))
             .OrderBy(entryRow => entryRow.Id)
             .Select(entryRow => new AuditEntry(
                 entryRow.At,

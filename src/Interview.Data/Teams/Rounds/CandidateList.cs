@@ -6,9 +6,13 @@ namespace Interview.Data.Teams.Rounds;
 
 /// <summary>A page of a team's candidates. Its counts cover all pages.</summary>
 /// <param name="Page">The one-based page number.</param>
-/// <param name="ListedCount">The number of rows on all pages.</param>
-public sealed record CandidateList(IReadOnlyList<ListedCandidate> Rows, int Page, int ListedCount)
+/// <param name="AllRows">The rows of all pages, in order, without their invitations.</param>
+public sealed record CandidateList(
+    IReadOnlyList<ListedCandidate> Rows, int Page, IReadOnlyList<ListedCandidate> AllRows)
 {
+    /// <summary>The number of rows on all pages.</summary>
+    public int ListedCount => AllRows.Count;
+
     /// <summary>The number of candidates who match the search, in any stage.</summary>
     public required int Total { get; init; }
 
@@ -45,6 +49,13 @@ public sealed record CandidateList(IReadOnlyList<ListedCandidate> Rows, int Page
 /// <param name="Rounds">All rounds that the member may connect with it, oldest first.</param>
 public sealed record ListedCandidate(CandidateRound Main, IReadOnlyList<CandidateRound> Rounds)
 {
+    /// <summary>The round that selecting the row stands for, or null if that isn't clear.</summary>
+    public CandidateRound? Selectable { get; init; }
+
+    /// <summary>The first address that the member can see, if any.</summary>
+    public string? Email =>
+        Rounds.Prepend(Main).Select(round => round.Email).FirstOrDefault(email => !string.IsNullOrEmpty(email));
+
     /// <summary>The invitations of the unfinished and reopened tests, if the member can invite.</summary>
     public IReadOnlyList<Candidate> Invitations { get; init; } = [];
 
@@ -56,4 +67,12 @@ public sealed record ListedCandidate(CandidateRound Main, IReadOnlyList<Candidat
 
     /// <summary>Whether another candidate has that unproven address, which may mean a second attempt.</summary>
     public bool MayBeDuplicate { get; init; }
+
+    /// <summary>Lists their tests, oldest first, or only the one that the query ranks.</summary>
+    public IEnumerable<CandidateRound> ListTests(CandidateQuery query) =>
+        query.Test is null ? Rounds.Where(round => round.Source.IsTest) : [Main];
+
+    /// <summary>Lists their interviews, oldest first, or only the one that the query ranks.</summary>
+    public IEnumerable<CandidateRound> ListInterviews(CandidateQuery query) =>
+        query.Set is null ? Rounds.Where(round => !round.Source.IsTest) : [Main];
 }

@@ -63,11 +63,8 @@ public sealed class CandidateLists(
         CancellationToken cancel)
     {
         var statuses = new DecisionStatusReader(work, written, cancel);
-        rounds = await MarkUntold(rounds, statuses);
         var loader = new ListedCandidateLoader(work, reader, cancel);
-        var selection = new CandidateSelection(query, query.IsRanking
-            ? rounds.ConvertAll<CandidateRound[]>(round => [round])
-            : await loader.GroupByPerson(rounds, CandidateIdentity.QueryConnected(work)));
+        var selection = await Select(work, query, rounds, loader, statuses);
         var hasSingleGrader = await Graders.HasSingleGrader(work);
         var overview = query.Test is { } test
             ? (await reader.LoadScoreboard(test)).Overview with { HasSingleGrader = hasSingleGrader }
@@ -76,7 +73,7 @@ public sealed class CandidateLists(
         var undelivered = rounds.Where(round => round is InvitedRound { Status: InvitationStatus.Undelivered });
         var rows = await loader.Load(selection.ListPage());
         var decidable = rows.SelectMany(row => row.Rounds).Where(round => round.IsDecidable).Select(round => round.Id);
-        return new CandidateList(rows, selection.Page, selection.ListedCount)
+        return new CandidateList(rows, selection.Page, selection.Rows)
         {
             Total = selection.Total,
             StageCounts = selection.CountStages(),
@@ -91,12 +88,29 @@ public sealed class CandidateLists(
         };
     }
 
-    private static async Task<List<CandidateRound>> MarkUntold(
-        List<CandidateRound> rounds, DecisionStatusReader statuses)
+    private static async Task<CandidateSelection> Select(
+        TeamContext work,
+        CandidateQuery query,
+        List<CandidateRound> rounds,
+        ListedCandidateLoader loader,
+        DecisionStatusReader statuses)
     {
         var untold = (await statuses.ListWaiting()).Select(status => status.Id).ToHashSet();
-        return rounds.ConvertAll(
-            round => round.IsDecidable && untold.Contains(round.Id) ? round with { IsUntold = true } : round);
+        var firstRecords = await CandidateIdentity.MapToFirstRecords(work, CandidateIdentity.QueryConnected(work));
+        var others = query.IsRanking ? await loader.ListOtherRounds(rounds, firstRecords) : [];
+        var marked = rounds.ConvertAll(MarkUntold);
+        var people = ListedCandidateLoader.GroupByPerson(marked.Concat(others.Select(MarkUntold)), firstRecords);
+        if (others.Count > 0)
+        {
+            // A test that the member grades blind stands apart from its person, and so may be in no row.
+            var ranked = rounds.Select(round => round.Id).ToHashSet();
+            people.RemoveAll(person => !Array.Exists(person, round => ranked.Contains(round.Id)));
+        }
+
+        return new CandidateSelection(query, people, marked);
+
+        CandidateRound MarkUntold(CandidateRound round) =>
+            round.IsDecidable && untold.Contains(round.Id) ? round with { IsUntold = true } : round;
     }
 
     private static async Task<Dictionary<Guid, int>> CountUngradedAnswers(

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Interview.Data.Teams.Reports;
 
 namespace Interview.Data.Teams.Rounds;
 
@@ -23,6 +24,9 @@ public sealed record CandidateQuery
     /// <summary>The sort order.</summary>
     public CandidateOrder Order { get; init; }
 
+    /// <summary>Whether a column sorts from its highest value down. Rows without a value always come last.</summary>
+    public bool IsDescending { get; init; }
+
     /// <summary>The one-based page number. A number that's too high selects the last page.</summary>
     public int Page { get; init; } = 1;
 
@@ -30,7 +34,11 @@ public sealed record CandidateQuery
     public bool IsRanking => Test is not null || Set is not null;
 
     internal bool MatchesStage(CandidateRound round) =>
-        (Stage is null || round.Stage == Stage) && (!IsUntold || round.IsUntold);
+        (Stage is null || IsInStage(round, Stage.Value)) && (!IsUntold || round.IsUntold);
+
+    /// <summary>Most interviewees passed a test, which doesn't make them decided in a ranking of interviews.</summary>
+    internal bool IsInStage(CandidateRound round, RoundStage stage) =>
+        round.Stage == stage && !(Set is not null && round is TestRound { Decision: Decision.Advance });
 
     /// <summary>Compares in memory, because SQLite folds case only for English letters.</summary>
     internal bool MatchesSearch(CandidateRound round)
@@ -53,4 +61,16 @@ public enum CandidateOrder
 
     /// <summary>By stage.</summary>
     Stage,
+
+    /// <summary>By the share of a test's points.</summary>
+    Test,
+
+    /// <summary>By a test's stage and decision.</summary>
+    TestDecision,
+
+    /// <summary>By an interview's average recommendation, and then by its share of the points.</summary>
+    Interview,
+
+    /// <summary>By an interview's stage and decision.</summary>
+    InterviewDecision,
 }

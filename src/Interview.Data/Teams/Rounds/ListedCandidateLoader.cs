@@ -1,4 +1,3 @@
-using Interview.Data.Model;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.People;
 using Microsoft.EntityFrameworkCore;
@@ -9,29 +8,45 @@ namespace Interview.Data.Teams.Rounds;
 internal sealed class ListedCandidateLoader(TeamContext work, RoundReader reader, CancellationToken cancel)
 {
     /// <summary>Groups rounds by person. A test that the member grades blind stays by itself.</summary>
-    /// <param name="records">All records of those people who have more than one.</param>
-    public async Task<List<CandidateRound[]>> GroupByPerson(
-        IEnumerable<CandidateRound> rounds, IQueryable<CandidateRow> records)
+    /// <param name="firstRecords">From <see cref="CandidateIdentity.MapToFirstRecords"/>.</param>
+    public static List<CandidateRound[]> GroupByPerson(
+        IEnumerable<CandidateRound> rounds, Dictionary<Guid, Guid> firstRecords)
     {
-        var firstRecords = (await CandidateIdentity.ListPeople(work, records))
-            .SelectMany(person => person.Skip(1), (person, record) => KeyValuePair.Create(record, person[0]))
-            .ToDictionary();
-        return [.. rounds.GroupBy(GetKey, (_, person) => person.ToArray())];
+        return [.. rounds.OrderBy(round => round.Id).GroupBy(GetKey, (_, person) => person.ToArray())];
 
         (Guid Record, bool IsAnonymous) GetKey(CandidateRound round) => round is TestRound { IsAnonymous: true }
             ? (round.Record, true)
             : (firstRecords.GetValueOrDefault(round.Record, round.Record), false);
     }
 
-    /// <summary>Loads the other rounds and the invitations of the people on one page.</summary>
-    public async Task<List<ListedCandidate>> Load(List<CandidateRound> page)
+    /// <summary>Loads the other rounds of the people in a ranking. Most have none, so it asks only for some.</summary>
+    /// <param name="firstRecords">From <see cref="CandidateIdentity.MapToFirstRecords"/>.</param>
+    public async Task<List<CandidateRound>> ListOtherRounds(
+        List<CandidateRound> ranked, Dictionary<Guid, Guid> firstRecords)
     {
-        var ids = await CandidateIdentity.ListRecords(work, page.ConvertAll(round => round.Record));
+        var people = ranked.Select(round => firstRecords.GetValueOrDefault(round.Record, round.Record)).ToHashSet();
+        var interviewed = await work.QueryInterviews().Select(row => row.CandidateId).ToListAsync(cancel);
+        var records = firstRecords.Keys.Union(interviewed)
+            .Where(record => people.Contains(firstRecords.GetValueOrDefault(record, record)))
+            .ToList();
+        if (records.Count == 0)
+        {
+            return [];
+        }
+
+        var rounds = await reader.ListForRecords(records);
+        return [.. rounds.ExceptBy(ranked.Select(round => round.Id), round => round.Id)];
+    }
+
+    /// <summary>Loads the other rounds and the invitations of the people on one page.</summary>
+    public async Task<List<ListedCandidate>> Load(List<ListedCandidate> page)
+    {
+        var ids = await CandidateIdentity.ListRecords(work, page.ConvertAll(row => row.Main.Record));
         var records = work.Db.Candidates.Where(row => ids.Contains(row.Id));
-        var rounds = page.UnionBy(await reader.ListForRecords(ids), round => round.Id).OrderBy(round => round.Id);
-        var people = await GroupByPerson(rounds, records);
-        var listed = page.ConvertAll(main =>
-            new ListedCandidate(main, people.Single(person => person.Any(round => round.Id == main.Id))));
+        var rounds = page.Select(row => row.Main).UnionBy(await reader.ListForRecords(ids), round => round.Id);
+        var people = GroupByPerson(rounds, await CandidateIdentity.MapToFirstRecords(work, records));
+        var listed = page.ConvertAll(row =>
+            row with { Rounds = people.Single(person => person.Any(round => round.Id == row.Main.Id)) });
         if (!work.Role.Allows(TeamRight.Curate))
         {
             return listed;

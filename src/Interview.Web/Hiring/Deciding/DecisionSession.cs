@@ -58,7 +58,9 @@ internal sealed class DecisionSession(
 
     public async Task Load()
     {
-        Rounds = await lists.FindRounds(_request.User, _request.Team, _request.Rounds) ?? [];
+        // They're listed in the table's order.
+        var rounds = await lists.FindRounds(_request.User, _request.Team, _request.Rounds) ?? [];
+        Rounds = [.. _request.Rounds.Join(rounds, id => id, round => round.Id, (_, round) => round)];
         List<Guid> ids = [.. _request.Rounds, .. _request.OtherRounds.Select(round => round.Id)];
         var all = await messages.ListRecipients(_request.User, _request.Team, ids) ?? [];
         Statuses = all.ToDictionary(recipient => recipient.Status.Id, recipient => recipient.Status);

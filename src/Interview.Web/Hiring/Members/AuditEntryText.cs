@@ -173,6 +173,7 @@ internal static class AuditEntryText
     {
         (TeamAction.Downloaded, nameof(Download.Results)) => "Downloaded the results",
         (TeamAction.Downloaded, nameof(Download.Table)) => "Downloaded the table of candidates by questions",
+        (TeamAction.Downloaded, nameof(Download.Candidates)) => "Downloaded a list of candidates",
         (TeamAction.Downloaded, nameof(Download.Set)) => "Downloaded a question set",
         (TeamAction.Downloaded, _) => "Downloaded the audit log",
         (TeamAction.DownloadedFile, nameof(FileCopy.Team)) => "Downloaded a candidate's file",

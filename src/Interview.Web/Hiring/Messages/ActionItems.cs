@@ -25,13 +25,14 @@ internal sealed class ActionItems(
 
     private async Task<IEnumerable<ActionItem>> ListDecisionItems(Guid user, Guid team, CancellationToken cancel)
     {
-        var untold = await decisions.CountUntold(user, team, cancel);
-        return untold?.Select(source => new ActionItem(
-            NoticeKinds.None,
-            source.Key.Id,
-            $"Tell {Numbers.Pluralize(source.Value, source.Key.IsTest ? "candidate" : "interviewee")}",
-            source.Key.Title,
-            $"{CandidateUrls.GetRanking(team, source.Key)}?show={CandidateUrls.Untold}")) ?? [];
+        if (await decisions.CountUntold(user, team, cancel) is not (> 0 and var count))
+        {
+            return [];
+        }
+
+        var text = $"Tell {Numbers.Pluralize(count, "candidate")}";
+        var url = $"/teams/{team}/candidates?show={CandidateUrls.Untold}";
+        return [new ActionItem(NoticeKinds.None, team, text, "Decisions", url)];
     }
 
     private async Task<IEnumerable<ActionItem>> ListGradingItems(Guid user, Guid team, CancellationToken cancel)
@@ -79,7 +80,7 @@ internal sealed class ActionItems(
 
 /// <summary>Something that a member needs to do or know.</summary>
 /// <param name="Kind">The notification category, or none if the item appears only on the team's home page.</param>
-/// <param name="Subject">The assessment, the question set, or the question.</param>
+/// <param name="Subject">The team, the assessment, the question set, or the question.</param>
 /// <param name="Text">What to do.</param>
 /// <param name="Title">The title of the subject.</param>
 /// <param name="Address">The URL of the page for the action.</param>

@@ -1,5 +1,6 @@
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Interviews;
+using Interview.Data.Teams.Rounds;
 using Interview.Web.Hiring.People.Table;
 using Microsoft.AspNetCore.Components;
 
@@ -11,6 +12,7 @@ public sealed partial class CandidatesPage(
 {
     private CandidateTable? _table;
     private Assessment? _test;
+    private Assessment? _invitationTest;
     private bool _isRedirected;
 
     [Parameter] public Guid? Set { get; set; }
@@ -20,6 +22,14 @@ public sealed partial class CandidatesPage(
     [SupplyParameterFromQuery] private string? Page { get; set; }
     [SupplyParameterFromQuery(Name = "q")] private string? Search { get; set; }
     [SupplyParameterFromQuery] private string? Deleted { get; set; }
+    [SupplyParameterFromQuery] private string? Problem { get; set; }
+
+    /// <summary>The test of the invitation that's being changed, if it isn't the listed one.</summary>
+    [SupplyParameterFromQuery(Name = "test")] private string? InvitationTest { get; set; }
+
+    /// <summary>The list to go back to. Withdrawing an invitation ends on its own test's list.</summary>
+    [SupplyParameterFromQuery(Name = "list")] private string? EarlierList { get; set; }
+
     [Inject] private CandidateTableLoader Loader { get; set; } = null!;
 
     private string MissingResource => this switch
@@ -36,15 +46,34 @@ public sealed partial class CandidatesPage(
         if (_table is null)
         {
             await RedirectIfInterviewOnly();
+            return;
         }
-        else if (AssessmentId is { } test)
+
+        if (EarlierList is not null)
         {
-            _test = await assessments.Find(User, Id, test);
+            RedirectToEarlierList(_table, query);
+            return;
         }
+
+        _test = AssessmentId is { } test ? await assessments.Find(User, Id, test) : null;
+        _invitationTest = Guid.TryParse(InvitationTest, out var id) ? await assessments.Find(User, Id, id) : _test;
     }
 
     private static bool IsFirstInterview(CandidateTable table) =>
         table.Source is { } set && !table.List.Sources.Contains(set);
+
+    private void RedirectToEarlierList(CandidateTable table, CandidateQuery query)
+    {
+        var source = table.List.Sources.FirstOrDefault(source => $"{source.Id}" == EarlierList);
+        var parameters = query.ToQueryString();
+        if (Problem is not null)
+        {
+            parameters = parameters.Add("problem", Problem);
+        }
+
+        _isRedirected = true;
+        navigation.NavigateTo($"{table.GetRankingUrl(source)}{parameters}#invited");
+    }
 
     private async Task RedirectIfInterviewOnly()
     {

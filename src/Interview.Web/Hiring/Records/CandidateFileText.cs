@@ -241,6 +241,7 @@ internal static class CandidateFileText
         (TeamAction.DownloadedFile, _) => "This file was downloaded",
         (_, nameof(Download.Table)) => "The points were downloaded without names",
         (_, nameof(Download.Log)) => "The audit log was downloaded",
+        (_, nameof(Download.Candidates)) => "A list of candidates was downloaded",
         _ => "Names and scores were downloaded",
     };
 

@@ -1,6 +1,7 @@
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Leaks;
 using Interview.Questions;
+using Interview.Questions.Kinds;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Hiring.Reports;
@@ -35,6 +36,18 @@ public sealed partial class AnswerItem
         _match = Matches.Find(Item);
         _response = Item.Response is null ? null : Item.Question.Read(Item.Response).Response;
         _grade = Item.Feedback;
+    }
+
+    private List<ChoiceOption> ListUnchosen()
+    {
+        // Lettered options are all listed above the answer.
+        if (Item.Question is not ChoiceQuestion { KeepsOrder: false } choice)
+        {
+            return [];
+        }
+
+        var chosen = _response?.Split(',') ?? [];
+        return [.. choice.Options.Where((_, index) => !chosen.Contains($"{index}", StringComparer.Ordinal))];
     }
 
     private string GetAnswerHtml()

@@ -1,5 +1,6 @@
 using Interview.Web.Hiring.Grading;
 using Interview.Web.Hiring.PassingScores;
+using Interview.Web.Hiring.People.Table;
 
 namespace Interview.Web.Hiring.Reports;
 
@@ -14,5 +15,6 @@ internal static class TeamReportEndpoints
         assessment.MapGrading();
         assessment.MapEstimates();
         assessment.MapExports();
+        routes.MapCandidateExport();
     }
 }

@@ -134,9 +134,9 @@ public abstract class InterviewDecisionTests(Database database)
         await _test.Service<CandidateProfiles>()
             .Merge(Team.Owner, Team.Id, _attempt.Candidate, interview.Candidate.Id, Later);
 
-        Assert.Single((await Messages.CountUntold(Team.Owner, Team.Id, Later))!);
+        Assert.Equal(1, await Messages.CountUntold(Team.Owner, Team.Id, Later));
         Assert.Equal((1, 0), ((await SendRejection(interview)).Value, (await SendRejection(interview)).Value));
-        Assert.Empty((await Messages.CountUntold(Team.Owner, Team.Id, Later))!);
+        Assert.Equal(0, await Messages.CountUntold(Team.Owner, Team.Id, Later));
     }
 
     [Theory, InlineData(true), InlineData(false)]
@@ -151,8 +151,7 @@ public abstract class InterviewDecisionTests(Database database)
 
         await Decide(Team.Owner, last, Decision.Decline);
 
-        var untold = Assert.Single((await Messages.CountUntold(Team.Owner, Team.Id, Later))!);
-        Assert.Equal((last.Set, 1), (untold.Key.Id, untold.Value));
+        Assert.Equal((false, true), ((await ReadStatus(advanced)).IsWaiting, (await ReadStatus(last.Id)).IsWaiting));
         Assert.Equal(0, await Copy(advanced, Decision.Advance));
     }
 
@@ -200,11 +199,11 @@ public abstract class InterviewDecisionTests(Database database)
         var interview = await Hold(_attempt.Candidate);
         await Decide(Team.Owner, interview, Decision.Decline);
         await Copy(interview.Id, Decision.Decline);
-        Assert.Empty((await Messages.CountUntold(Team.Owner, Team.Id, Later))!);
+        Assert.Equal(0, await Messages.CountUntold(Team.Owner, Team.Id, Later));
 
         await _test.Decides(Decision.Advance, _attempt.Candidate);
 
-        Assert.Single((await Messages.CountUntold(Team.Owner, Team.Id, Later))!);
+        Assert.Equal(1, await Messages.CountUntold(Team.Owner, Team.Id, Later));
         Assert.Equal(1, await Copy(_attempt.Candidate, Decision.Advance));
     }
 
@@ -337,7 +336,8 @@ public abstract class InterviewDecisionTests(Database database)
         LiveInterview[] after = [await Read(first.Id), await Read(second.Id), await Read(third.Id)];
         Assert.Equal([Decision.Advance, Decision.Decline, Decision.Open], after.Select(held => held.Decision));
         Assert.Equal([null, Decision.Decline, null], after.Select(held => held.SentDecision));
-        Assert.DoesNotContain((await Messages.CountUntold(Team.Owner, Team.Id, Later))!.Keys, source => !source.IsTest);
+        var told = await Messages.ListRecipients(Team.Owner, Team.Id, [first.Id, second.Id, third.Id], Later);
+        Assert.DoesNotContain(told!, recipient => recipient.Status.IsWaiting);
     }
 
     private async Task AssertOwnerIsBlind(LiveInterview interview, TeamOutcome refusal)
@@ -350,7 +350,7 @@ public abstract class InterviewDecisionTests(Database database)
         Assert.Null(await Messages.ListRecipients(Team.Owner, Team.Id, [interview.Id], Later));
         Assert.Equal(
             TeamOutcome.NotFound, await Messages.Dismiss(Team.Owner, Team.Id, [interview.Id], Decision.Decline, Later));
-        Assert.Empty((await Messages.CountUntold(Team.Owner, Team.Id, Later))!);
+        Assert.Equal(0, await Messages.CountUntold(Team.Owner, Team.Id, Later));
         Assert.Equal(0, (await SendRejection(interview)).Value);
         Assert.Equal(refusal, await Decide(Team.Owner, interview, Decision.Advance));
         Assert.Equal(refusal, await _test.Service<CandidateDecisions>()

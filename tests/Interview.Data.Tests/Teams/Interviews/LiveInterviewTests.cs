@@ -82,7 +82,7 @@ public abstract class LiveInterviewTests(Database database)
         ];
 
         Assert.DoesNotMatch("\"Decline\"|Weak\"", JsonSerializer.Serialize(seen, EnumsAsText));
-        Assert.Empty((await Get<DecisionMessages>().CountUntold(user, _team.Id, Cancel))!);
+        Assert.Equal(0, await Get<DecisionMessages>().CountUntold(user, _team.Id, Cancel));
         Assert.Equal(
             TeamOutcome.ScorecardRequired,
             await Get<CandidateDecisions>().Decide(user, _team.Id, candidate, Decision.Advance, "Fine", Cancel));

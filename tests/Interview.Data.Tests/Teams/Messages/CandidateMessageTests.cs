@@ -128,7 +128,7 @@ public abstract partial class CandidateMessageTests(Database database)
 
         // The email was refused, so Ann is still to be told. The table lists only those who started, as does home.
         Assert.True(ann.Status.IsWaiting);
-        Assert.Empty((await Messages.CountUntold(team.Curator, team.Id, Cancel))!);
+        Assert.Equal(0, await Messages.CountUntold(team.Curator, team.Id, Cancel));
         var invited = (await database.Candidates.ListForAssessment(team.Curator, team.Id, assessment, Cancel))!;
         Assert.Equal(EmailState.Sent, invited[0].EmailState);
     }

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Interviews;
+using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Rounds;
 using Interview.Data.Teams.Sets;
@@ -48,7 +49,55 @@ public abstract class CandidateListTests(Database database) : IAsyncLifetime
         Assert.Equal([Decision.Advance, Decision.Open], all.Rows[0].Rounds.Select(round => round.Decision));
         Assert.Equal(interview, all.Rows[0].Main.Id);
         Assert.Equal((2, 2, 1), (all.Total, all.StageCounts[RoundStage.ToDecide], all.StageCounts[RoundStage.Decided]));
-        Assert.Equal("Bo", Assert.Single(ranking.Rows).Main.Name);
+        Assert.Equal(["Ana", "Bo"], ranking.Rows.Select(row => row.Main.Name));
+
+        // Ana is listed for her interview, so selecting her row mustn't change her test's decision.
+        Assert.Equal([null, "Bo"], ranking.Rows.Select(row => row.Selectable?.Name));
+    }
+
+    [Fact]
+    public async Task A_tests_filter_and_the_home_page_count_each_untold_person_once()
+    {
+        var ana = await TakeTest("Ana", answer: null);
+        await Decide(ana, Decision.Decline);
+        await TakeTest("Bo", answer: null);
+        var interview = await StartInterview("Bo", _team.Owner);
+        await Get<InterviewDecisions>().Decide(_team.Curator, _team.Id, [interview], Decision.Decline, "Weak", Cancel);
+        var test = _test;
+        _test = await _team.Assesses(_set);
+        await Decide(await TakeTest("Ana", answer: null), Decision.Decline);
+
+        var list = await _team.ListCandidates(_team.Curator, new() { Test = test, IsUntold = true });
+
+        Assert.Equal((2, 2), (list.Total, list.UntoldCount));
+        Assert.Equal([ana, interview], list.Rows.Select(row => row.Selectable!.Id));
+        Assert.Equal(2, await Get<DecisionMessages>().CountUntold(_team.Curator, _team.Id, Cancel));
+    }
+
+    [Theory]
+    [InlineData(CandidateOrder.Interview, false, "Bo Ana Cy")]
+    [InlineData(CandidateOrder.Interview, true, "Ana Bo Cy")]
+    [InlineData(CandidateOrder.InterviewDecision, false, "Bo Ana Cy")]
+    [InlineData(CandidateOrder.InterviewDecision, true, "Ana Bo Cy")]
+    [InlineData(CandidateOrder.TestDecision, false, "Ana Cy Bo")]
+    [InlineData(CandidateOrder.TestDecision, true, "Bo Cy Ana")]
+    public async Task A_column_sorts_both_ways_with_empty_cells_last(
+        CandidateOrder order, bool isDescending, string expected)
+    {
+        await TakeTest("Ana", answer: null);
+        await Decide(await TakeTest("Bo", answer: null), Decision.Decline);
+        await Decide(await TakeTest("Cy", answer: null), Decision.Advance);
+        var interview = await StartInterview("Ana", _team.Owner);
+        await Submit(_team.Owner, interview, Recommendation.StrongYes);
+        await Get<InterviewDecisions>().Decide(_team.Curator, _team.Id, [interview], Decision.Advance, "Good", Cancel);
+        await Submit(_team.Owner, await StartInterview("Bo", _team.Owner), Recommendation.No);
+
+        foreach (var test in new Guid?[] { null, _test })
+        {
+            var query = new CandidateQuery { Test = test, Order = order, IsDescending = isDescending };
+            var list = await _team.ListCandidates(_team.Owner, query);
+            Assert.Equal(expected.Split(' '), list.Rows.Select(row => row.Main.Name));
+        }
     }
 
     [Fact]

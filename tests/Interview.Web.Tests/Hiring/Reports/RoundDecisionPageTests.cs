@@ -168,8 +168,8 @@ public sealed class RoundDecisionPageTests(TeamApp app) : IAsyncLifetime
         await Decide(_interview, Decision.Decline);
 
         var link = Assert.Single((await _team.Browser.Page(Home)).QuerySelectorAll("a[href$='show=untold']"));
-        Assert.Equal("Tell 1 interviewee", link.TextContent.Trim());
-        Assert.Equal($"{interviews}?show=untold", link.GetAttribute("href"));
+        Assert.Equal("Tell 1 candidate", link.TextContent.Trim());
+        Assert.Equal($"{Home}/candidates?show=untold", link.GetAttribute("href"));
     }
 
     private static List<string> Texts(IParentNode parent, string selector) =>

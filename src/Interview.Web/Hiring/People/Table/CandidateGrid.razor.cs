@@ -16,7 +16,7 @@ public sealed partial class CandidateGrid(TeamStore teams, IDialogService dialog
 {
     private static readonly TimeSpan EmailCheckInterval = TimeSpan.FromSeconds(2);
 
-    private readonly HashSet<Guid> _selected = [];
+    private readonly SelectedRounds _selected = new();
     private readonly PeriodicTimer _timer = new(EmailCheckInterval, time);
     private MudDataGrid<ListedCandidate> _grid = null!;
     private CandidateTable? _table;
@@ -46,6 +46,10 @@ public sealed partial class CandidateGrid(TeamStore teams, IDialogService dialog
         { Query.Search: not "" } => "No one matches that.",
         _ => "No candidates yet.",
     };
+
+    private string LimitText =>
+        $"You can decide on up to {CandidateDecisions.MaxRounds} together, "
+        + $"so that leaves {Numbers.FormatCount(_selected.LeftOut)} for afterward.";
 
     /// <inheritdoc/>
     public void Dispose() => _timer.Dispose();
@@ -93,6 +97,7 @@ public sealed partial class CandidateGrid(TeamStore teams, IDialogService dialog
         {
             await Load(_table!.Query with { Page = state.Page + 1 });
             await UpdateUrl();
+            await (await Import()).InvokeVoidAsync("scrollToTable");
         }
 
         return new GridData<ListedCandidate> { Items = _table!.List.Rows, TotalItems = _table.List.ListedCount };
@@ -113,7 +118,7 @@ public sealed partial class CandidateGrid(TeamStore teams, IDialogService dialog
         if (table is not null && count == _loadCount)
         {
             _table = table;
-            _selected.IntersectWith(table.List.Rows.Where(table.CanSelect).Select(row => row.Main.Id));
+            _selected.KeepOnly(table.ListSelectable(table.List.AllRows));
             StateHasChanged();
         }
     }
@@ -121,22 +126,26 @@ public sealed partial class CandidateGrid(TeamStore teams, IDialogService dialog
     private async Task UpdateUrl() =>
         await (await Import()).InvokeVoidAsync("replaceUrl", _table!.GetUrl(_table.Query));
 
-    private Task ToggleOrder()
-    {
-        var order = _table!.Query.Order == CandidateOrder.Name ? CandidateOrder.Default : CandidateOrder.Name;
-        return Show(_table.Query with { Order = order, Page = 1 });
-    }
+    /// <summary>Lists a group's rows on all pages.</summary>
+    private IEnumerable<ListedCandidate> ListGroup(object? heading) =>
+        _table!.List.AllRows.Where(row => RoundText.GetGroup(row.Main) == heading as string);
 
     private string CountGroup(CandidateRound round) =>
         _table!.List.GroupCounts.TryGetValue(RankingGroups.Of(round), out var count) ? Numbers.FormatCount(count) : "";
 
     private List<CandidateRound> ListSelected() =>
-        [.. _table!.List.Rows.Select(row => row.Main).Where(round => _selected.Contains(round.Id))];
+        [.. _table!.ListSelectable(_table.List.AllRows).Where(_selected.Contains)];
 
     private void Select(List<CandidateRound> rounds, bool isSelected)
     {
-        _selected.ExceptWith(rounds.Select(round => round.Id));
-        _selected.UnionWith(rounds.Where(_ => isSelected).Select(round => round.Id));
+        if (isSelected)
+        {
+            _selected.Add(rounds);
+        }
+        else
+        {
+            _selected.Remove(rounds);
+        }
     }
 
     private async Task ShowDialog(List<CandidateRound> rounds, Decision decision, bool isNew)
@@ -148,15 +157,17 @@ public sealed partial class CandidateGrid(TeamStore teams, IDialogService dialog
         }
 
         _isDialogOpen = true;
-        var person = rounds is [var only] ? _table!.List.Rows.FirstOrDefault(row => row.Rounds.Contains(only)) : null;
+        var person = rounds is [var only]
+            ? _table!.List.AllRows.FirstOrDefault(row => row.Rounds.Any(round => round.Id == only.Id))
+            : null;
         var request = new DecisionRequest(TeamId, User, rounds.ConvertAll(round => round.Id), decision, isNew)
         {
-            OtherRounds = [.. person?.Rounds.Except(rounds) ?? []],
+            OtherRounds = [.. person?.Rounds.Where(round => round.Id != rounds[0].Id) ?? []],
             Shown = ShownResults.Serialize(rounds),
         };
         if (await DecisionDialog.Show(dialogs, request))
         {
-            Select(rounds, isSelected: false);
+            _selected.Remove(rounds);
         }
 
         _isDialogOpen = false;

@@ -14,27 +14,40 @@ internal static class CandidateQueryString
         ["decided"] = RoundStage.Decided,
     };
 
-    public static CandidateQuery Parse(string? show, string? search, string? sort, string? page) => new()
+    private static readonly Dictionary<string, CandidateOrder> Orders = new(StringComparer.Ordinal)
     {
-        Stage = Stages.TryGetValue(show ?? "", out var stage) ? stage : null,
-        IsUntold = show == CandidateUrls.Untold,
-        Search = search?.Trim() ?? "",
-        Page = Pager.ParsePage(page),
-        Order = sort switch
-        {
-            "name" or "-candidate" => CandidateOrder.Name,
-            "next" => CandidateOrder.Stage,
-            _ => CandidateOrder.Default,
-        },
+        ["name"] = CandidateOrder.Name,
+        ["next"] = CandidateOrder.Stage,
+        ["test"] = CandidateOrder.Test,
+        ["test-decision"] = CandidateOrder.TestDecision,
+        ["interview"] = CandidateOrder.Interview,
+        ["interview-decision"] = CandidateOrder.InterviewDecision,
     };
+
+    public static CandidateQuery Parse(string? show, string? search, string? sort, string? page)
+    {
+        // Earlier releases linked to the order from A to Z as "-candidate".
+        var key = sort == "-candidate" ? "name" : sort ?? "";
+        var order = Orders.GetValueOrDefault(key.TrimStart('-'));
+        return new CandidateQuery
+        {
+            Stage = Stages.TryGetValue(show ?? "", out var stage) ? stage : null,
+            IsUntold = show == CandidateUrls.Untold,
+            Search = search?.Trim() ?? "",
+            Page = Pager.ParsePage(page),
+            Order = order,
+            IsDescending = order != CandidateOrder.Default && key.StartsWith('-'),
+        };
+    }
 
     public static QueryString ToQueryString(this CandidateQuery query)
     {
+        var order = Orders.FirstOrDefault(entry => entry.Value == query.Order).Key;
         KeyValuePair<string, string?>[] parameters =
         [
             new("show", query.IsUntold ? CandidateUrls.Untold : Stages.FirstOrDefault(x => x.Value == query.Stage).Key),
             new("q", query.Search),
-            new("sort", query.Order switch { CandidateOrder.Name => "name", CandidateOrder.Stage => "next", _ => "" }),
+            new("sort", query.IsDescending ? $"-{order}" : order),
             new("page", query.Page > 1 ? $"{query.Page}" : ""),
         ];
         return QueryString.Create(parameters.Where(parameter => !string.IsNullOrEmpty(parameter.Value)));

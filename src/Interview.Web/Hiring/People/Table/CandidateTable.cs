@@ -34,6 +34,21 @@ public sealed record CandidateTable(Team Team, CandidateQuery Query, CandidateLi
 
     internal string GetUrl(CandidateQuery query) => $"{GetRankingUrl(Source)}{query.ToQueryString()}";
 
+    /// <summary>Returns the URL of another list, with this one's filter, search, and order.</summary>
+    internal string GetUrlFor(RoundSource? source) =>
+        $"{GetRankingUrl(source)}{(Query with { Page = 1 }).ToQueryString()}";
+
+    internal string GetDownloadUrl(string format)
+    {
+        var query = (Query with { Page = 1 }).ToQueryString();
+        if (Source is not null)
+        {
+            query = query.Add(Source.IsTest ? "test" : "set", $"{Source.Id}");
+        }
+
+        return $"{TeamUrl}/candidates.{format}{query}";
+    }
+
     /// <summary>Returns what a round's candidate was told, or null if that's hidden.</summary>
     internal DecisionStatus? FindStatus(CandidateRound round) => List.Statuses.GetValueOrDefault(round.Id);
 
@@ -53,15 +68,8 @@ public sealed record CandidateTable(Team Team, CandidateQuery Query, CandidateLi
             : $"{source.Title} (interviews)";
     }
 
-    /// <summary>A row can be selected only if it's clear which round it stands for.</summary>
-    internal bool CanSelect(ListedCandidate row)
-    {
-        if (!CanCurate || !row.Main.IsDecidable)
-        {
-            return false;
-        }
-
-        var undecided = row.Rounds.Where(round => round.Stage == RoundStage.ToDecide).ToList();
-        return Query.IsRanking || row.Main.IsUntold || (undecided is [var only] && only.Id == row.Main.Id);
-    }
+    /// <summary>Lists the rounds that the member can select in some rows.</summary>
+    internal IEnumerable<CandidateRound> ListSelectable(IEnumerable<ListedCandidate> rows) => CanCurate
+        ? rows.Select(row => row.Selectable).OfType<CandidateRound>().DistinctBy(round => round.Id)
+        : [];
 }
