@@ -135,14 +135,19 @@ class LiveInterview extends PollingElement {
       button.setAttribute("aria-pressed", `${button.getAttribute("value") === screen.shown}`));
   };
 
-  /** Puts the whiteboard or the run in the place of the current question while the candidate sees it. */
+  /**
+   * Puts the whiteboard or the run in the place of the current question while the candidate sees it. Before and after
+   * the questions, any drawing stays in view, to be scored.
+   */
   #followStep() {
-    const { shown, showsBoard } = this.#screen;
+    const { shown, showsBoard, boardNumber } = this.#screen;
     const view = this.querySelector(".live-view:not([hidden]) .live-shown");
+    const place = view ?? this.querySelector(".live-page:not([hidden])");
     const board = this.querySelector(".live-board");
-    board?.toggleAttribute("hidden", !showsBoard || !view);
-    if (board && view && showsBoard && board.parentElement !== view) {
-      view.append(board);
+    const isVisible = showsBoard || (!view && boardNumber > 0);
+    board?.toggleAttribute("hidden", !isVisible);
+    if (board && place && isVisible && board.parentElement !== place) {
+      place.append(board);
     }
     view?.querySelector(".live-run")?.toggleAttribute("hidden", shown !== `${this.#steps.current - 1} widget`);
   }

@@ -3,6 +3,8 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Interview.Data.Teams.Assessing;
 using Interview.Questions;
+using Interview.Questions.Kinds;
+using Interview.Questions.Kinds.SingleChoice;
 
 namespace Interview.Data.Teams.Interviews;
 
@@ -41,4 +43,14 @@ public sealed record LiveInterviewKit(
 
 /// <summary>An answer that an interview talks through.</summary>
 /// <param name="MissedPoint">A rubric point that no grader found in it, if the member may see the grades.</param>
-public sealed record TestAnswer(AttemptItem Item, int? MissedPoint);
+public sealed record TestAnswer(AttemptItem Item, int? MissedPoint)
+{
+    /// <summary>The indexes of a choice's correct options, by the key that scores the answer now.</summary>
+    public IEnumerable<int> ListCorrectOptions() => Item.Question switch
+    {
+        SingleChoiceQuestion single => Item.History.ListCorrectOptions(single),
+        ChoiceQuestion when Item.Solution is ChoiceQuestion keyed =>
+            keyed.Options.Index().Where(option => option.Item.IsRight).Select(option => option.Index),
+        _ => [],
+    };
+}

@@ -52,9 +52,9 @@ public sealed class LiveInterviews(
                 }
             }
 
-            if (await FindRefusal(work, setRow, records) is { } conflict)
+            if (await IsInterviewed(work, set, records))
             {
-                return conflict;
+                return TeamOutcome.AlreadyInterviewed;
             }
 
             return await Add(work, setRow, request, records);
@@ -90,13 +90,12 @@ public sealed class LiveInterviews(
 
             var test = await work.QueryAllAssessments()
                 .SingleAsync(row => work.Db.Candidates.Any(record => record.Id == id && record.AssessmentId == row.Id));
-            var set = await work.Db.QuestionSets.SingleAsync(row => row.Id == test.SetId);
-            if (await FindRefusal(work, set, await CandidateIdentity.ListRecords(work, id)) is { } conflict)
+            if (await IsInterviewed(work, test.SetId, await CandidateIdentity.ListRecords(work, id)))
             {
-                return conflict;
+                return TeamOutcome.AlreadyInterviewed;
             }
 
-            return await Insert(work, id, (set.Id, test.Version), items, request);
+            return await Insert(work, id, (test.SetId, test.Version), items, request);
         }, cancel);
     }
 
@@ -238,16 +237,9 @@ public sealed class LiveInterviews(
             },
         };
 
-    private static async Task<TeamOutcome?> FindRefusal(TeamContext work, QuestionSetRow set, List<Guid> records)
-    {
-        var earlier = work.Db.LiveInterviews.Where(row => row.SetId == set.Id && row.CanceledAt == null);
-        if (await earlier.AnyAsync(row => records.Contains(row.CandidateId)))
-        {
-            return TeamOutcome.AlreadyInterviewed;
-        }
-
-        return set.IsArchived ? TeamOutcome.SetArchived : null;
-    }
+    private static Task<bool> IsInterviewed(TeamContext work, Guid set, List<Guid> records) =>
+        work.Db.LiveInterviews.AnyAsync(
+            row => row.SetId == set && row.CanceledAt == null && records.Contains(row.CandidateId));
 
     private async Task<TeamOutcome?> FindRefusal(TeamContext work, NewLiveInterview request)
     {
@@ -284,6 +276,11 @@ public sealed class LiveInterviews(
     private async Task<TeamResult<Guid>> Add(
         TeamContext work, QuestionSetRow set, NewLiveInterview request, List<Guid> records)
     {
+        if (set.IsArchived)
+        {
+            return TeamOutcome.SetArchived;
+        }
+
         var version = await kits.EnsureVersion(work, set.Id);
         if (!version.Succeeded)
         {

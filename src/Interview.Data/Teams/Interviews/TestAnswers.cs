@@ -14,6 +14,12 @@ public sealed class TestAnswers(GradedAttempts attempts, WrittenAnswers written)
     /// <summary>Picks the questions of an interview about a test. Returns none unless the test is finished.</summary>
     internal async Task<List<LiveInterviewItem>> Pick(TeamContext work, CandidateRow record, CancellationToken cancel)
     {
+        // The answers of a reopened attempt can still change.
+        if (record.ReopenedMinutes is not null)
+        {
+            return [];
+        }
+
         var picked = TestAnswerPicker.Pick((await Load(work, record, cancel))?.Items ?? []);
         var asked = await work.Db.SessionItems.Where(row => row.SessionId == record.SessionId)
             .ToDictionaryAsync(row => row.Place, cancel);
@@ -48,19 +54,18 @@ public sealed class TestAnswers(GradedAttempts attempts, WrittenAnswers written)
         var ids = await CandidateIdentity.ListRecords(work, interview.CandidateId);
         var records = work.Db.Candidates.Where(row => ids.Contains(row.Id) || row.Id == interview.CandidateId);
         var blind = await written.ListBlindCandidates(work, records, cancel);
-
-        // Another test's questions could tell a blind grader whose answers they have.
-        ids.RemoveAll(id => id != interview.CandidateId && blind.Contains(id));
-        var seen = await ListSeen(work.Db, interview, ids, cancel);
+        var rows = await records.ToListAsync(cancel);
         var items = kit.Questions.Select(entry => entry.Item).Index().ToList();
-        kit = kit with
+        if (!items.Exists(entry => entry.Item.TestIndex is not null))
         {
-            Seen = [.. items.Where(entry => entry.Item.TestIndex is null && seen.Contains(entry.Item.Id))
-                .Select(entry => entry.Index)],
-        };
-        var record = await work.Db.Candidates.SingleAsync(row => row.Id == interview.CandidateId, cancel);
-        if (!items.Exists(entry => entry.Item.TestIndex is not null)
-            || await Load(work, record, cancel) is not { } attempt)
+            // Another test's questions could tell a blind grader whose answers they have.
+            var known = rows.FindAll(
+                row => row.Id == interview.CandidateId || (work.CanSee(row.AssessmentId) && !blind.Contains(row.Id)));
+            return kit with { Seen = await RepeatedQuestions.List(work.Db, interview, known, cancel) };
+        }
+
+        var record = rows.Single(row => row.Id == interview.CandidateId);
+        if (await Load(work, record, cancel) is not { } attempt)
         {
             return kit;
         }
@@ -82,22 +87,6 @@ public sealed class TestAnswers(GradedAttempts attempts, WrittenAnswers written)
         var missed = Enumerable.Range(0, item.Marks.IsEmpty ? 0 : item.Rubric.Length)
             .Except(item.Marks.SelectMany(grade => grade.Mark.Found));
         return new TestAnswer(item, missed.Select(point => (int?)point).FirstOrDefault());
-    }
-
-    private static async Task<HashSet<string>> ListSeen(
-        InterviewDb db, LiveInterviewRow interview, List<Guid> records, CancellationToken cancel)
-    {
-        var sessions = db.Candidates.Where(row => records.Contains(row.Id)).Select(row => row.SessionId);
-        var inTests = await db.SessionItems.Where(item => sessions.Contains(item.SessionId))
-            .Select(item => item.QuestionId)
-            .ToListAsync(cancel);
-        var earlier = await db.LiveInterviews
-            .Where(row => records.Contains(row.CandidateId) && row.Id < interview.Id && row.FrozenReport == null)
-            .Where(row => row.StartedAt != null || db.Scorecards.Any(card => card.InterviewId == row.Id))
-            .Select(row => row.Items)
-            .ToListAsync(cancel);
-        var inInterviews = earlier.SelectMany(json => LiveInterviewItem.Deserialize(json)).Select(item => item.Id);
-        return inTests.Concat(inInterviews).ToHashSet(StringComparer.Ordinal);
     }
 
     private async Task<GradedAttempt?> Load(TeamContext work, CandidateRow record, CancellationToken cancel)

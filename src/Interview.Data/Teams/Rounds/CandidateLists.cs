@@ -78,7 +78,7 @@ public sealed class CandidateLists(
             Total = selection.Total,
             StageCounts = selection.CountStages(),
             GroupCounts = isGrouped ? selection.CountGroups() : [],
-            HasSeveralRankings = rounds.Exists(round => round is InterviewRound { QuestionsChangedAt: not null }),
+            HasSeveralRankings = HasSeveralRankings([.. rounds.OfType<InterviewRound>()]),
             Sources = await reader.ListSources(),
             UntoldCount = selection.UntoldCount,
             Statuses = (await statuses.List([.. decidable])).ToDictionary(status => status.Id),
@@ -134,4 +134,8 @@ public sealed class CandidateLists(
 
     private async Task<RoundReader> CreateReader(TeamContext work, CancellationToken cancel) =>
         new(work, await work.QueryAssessments().ToListAsync(cancel), reports, written, cancel);
+
+    private static bool HasSeveralRankings(List<InterviewRound> interviews) =>
+        interviews.Exists(round => round.QuestionsChangedAt is not null)
+        || interviews.DistinctBy(round => round.Interview.IsAboutTest).Count() > 1;
 }

@@ -12,6 +12,8 @@ internal sealed record ApiInterview(
     string? Email,
     Guid QuestionSetId,
     int SetVersion,
+    [property: Description("Whether it talked through their test. An answer then has 1 point if they explained it.")]
+    bool AboutTest,
     [property: Description("notStarted, running, ended, or canceled.")] string Status,
     [property: Description("When it started. Until then, when it was set up.")] DateTimeOffset Date,
     [property: Description("The interviewers whose scorecards are still due.")] IReadOnlyList<string> WaitingFor,
@@ -26,6 +28,7 @@ internal sealed record ApiInterview(
         interview.Candidate.Email,
         interview.Set,
         interview.Version,
+        interview.IsAboutTest,
         ToName(interview.Status),
         interview.At,
         [.. interview.Missing.Select(member => member.Email).OfType<string>()],

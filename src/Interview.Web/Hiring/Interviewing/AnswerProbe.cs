@@ -24,8 +24,10 @@ internal sealed record AnswerProbe(string Ask, IReadOnlyList<RichText> GoodAnswe
 
         if (question.Seed != test.Question.Seed)
         {
+            // The team may have corrected the formula since.
+            var solution = test.Solution.DrawLike(question);
             return Create(
-                "Here it is with new numbers. Work it out aloud.", question.RightAnswer, question.Explanation);
+                "Here it is with new numbers. Work it out aloud.", solution?.RightAnswer, solution?.Explanation);
         }
 
         if (test.Response is null)
@@ -35,7 +37,7 @@ internal sealed record AnswerProbe(string Ask, IReadOnlyList<RichText> GoodAnswe
 
         return test.Question switch
         {
-            ChoiceQuestion choice when AskWhyNot(choice, test) is { } probe => probe,
+            ChoiceQuestion choice when AskWhyNot(choice, answer) is { } probe => probe,
             NumericQuestion => Create(
                 "How did you get that? What if one of the numbers doubled?", test.CorrectAnswer,
                 test.Solution.Explanation),
@@ -63,27 +65,32 @@ internal sealed record AnswerProbe(string Ask, IReadOnlyList<RichText> GoodAnswe
     /// <summary>
     /// Someone who was right is asked about a wrong option, and someone who was wrong about the right one.
     /// </summary>
-    private static AnswerProbe? AskWhyNot(ChoiceQuestion choice, AttemptItem test)
+    private static AnswerProbe? AskWhyNot(ChoiceQuestion choice, TestAnswer answer)
     {
-        var picks = choice.Read(test.Response!).Response?.Split(',') ?? [];
+        var explanation = answer.Item.Solution.Explanation;
+        var picks = (choice.Read(answer.Item.Response!).Response ?? "").Split(',').ToHashSet(StringComparer.Ordinal);
+        var key = answer.ListCorrectOptions().ToList();
         var options = choice.Options.Index().ToLookup(
-            option => picks.Contains($"{option.Index}", StringComparer.Ordinal), option => option.Item);
-
-        // The team may have corrected the key since.
-        var correct = test.CorrectAnswer.Plain.Split(['\n']).SelectMany(line => line.Split(" or ").Append(line))
-            .ToList();
-        var others = options[false].ToLookup(option => correct.Contains(option.Text.Plain, StringComparer.Ordinal));
-        if (test.Score < 1 && others[true].FirstOrDefault() is { } missed)
+            option => (IsPicked: picks.Contains($"{option.Index}"), IsCorrect: key.Contains(option.Index)),
+            option => option.Item);
+        var mistakes = options[(IsPicked: true, IsCorrect: false)].ToList();
+        if (answer.Item.Score < 1 && options[(IsPicked: false, IsCorrect: true)].FirstOrDefault() is { } missed)
         {
-            var flaws = options[true].Select(option => option.Feedback).OfType<RichText>();
+            var verdict = RichText.Of(key.Count == 1 ? "That's the correct one." : "That one is correct.");
             return Create(
-                WhyNot(missed), [RichText.Of("That's the correct one."), .. flaws, test.Solution.Explanation]);
+                Ask("Why not", missed), [verdict, .. mistakes.Select(option => option.Feedback), explanation]);
         }
 
-        var wrong = others[false].OrderBy(option => option.Feedback is null).FirstOrDefault();
-        return wrong is null ? null : Create(WhyNot(wrong), wrong.Feedback ?? test.Solution.Explanation);
+        if (mistakes is [var mistake, ..])
+        {
+            return Create(
+                Ask("Why did you pick", mistake), RichText.Of("That one is wrong."), mistake.Feedback ?? explanation);
+        }
 
-        static string WhyNot(ChoiceOption option) => $"Why not “{option.Text.Plain.TrimEnd('.')}”?";
+        var wrong = options[(IsPicked: false, IsCorrect: false)].MinBy(option => option.Feedback is null);
+        return wrong is null ? null : Create(Ask("Why not", wrong), wrong.Feedback ?? explanation);
+
+        static string Ask(string words, ChoiceOption option) => $"{words} “{option.Text.Plain.TrimEnd('.')}”?";
     }
 
     private static AnswerProbe AskAboutText(OpenQuestion open, TestAnswer answer)

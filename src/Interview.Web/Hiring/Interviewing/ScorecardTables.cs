@@ -29,7 +29,8 @@ internal static class ScorecardTables
             ("email", "Email", row => row.Interview.Candidate.Email),
             ("set", "Question set", row => row.Interview.Title),
             ("status", "Status", row => LiveInterviewText.GetLabel(row.Interview.Status)),
-            ("remarks", "Remarks", row => string.Join(' ', LiveInterviewText.ListCaveats(row.Card)))),
+            ("remarks", "Remarks", row => string.Join(' ', LiveInterviewText.ListCaveats(row.Card))),
+            ("aboutTest", "About their test", row => row.Interview.IsAboutTest ? "yes" : "no")),
         ExportTable.Of(
             "answers",
             "Answers",

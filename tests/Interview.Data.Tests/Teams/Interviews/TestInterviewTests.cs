@@ -150,17 +150,18 @@ public abstract class TestInterviewTests(Database database)
     }
 
     [Fact]
-    public async Task An_interview_from_a_set_marks_the_questions_of_their_test()
+    public async Task An_interview_from_a_set_marks_the_questions_of_their_test_and_copies_of_them()
     {
-        var asked = await Publish((Choice, Options));
+        var asked = await Publish((Choice, Options), (Choice, Options));
         var candidate = await Take("0");
-        var set = await _team.Publishes(new FixedPart((await _team.Writes("kind: open", Open)).Id), asked[0]);
+        var copy = new FixedPart((await _team.Writes(Choice, Options)).Id) { CopyOf = asked[1].Question };
+        var set = await _team.Publishes(new FixedPart((await _team.Writes("kind: open", Open)).Id), asked[0], copy);
 
         var started = await Get<LiveInterviews>()
             .Start(_team.Owner, _team.Id, set, new([_team.Owner]) { Candidate = candidate }, Cancel);
 
         var kit = await GetKit(_team.Owner, started.Value);
-        Assert.Equal([1], kit!.Seen);
+        Assert.Equal([1, 2], kit!.Seen.Order());
         Assert.Empty(kit.Answers);
     }
 

@@ -21,13 +21,31 @@ public sealed class TestInterviewPageTests(TeamApp app) : IClassFixture<TeamApp>
           > Misconception: Any protocol will do. It only moves files.
         """;
 
+    private const string Several = """
+        ---
+        title: Leaders
+        kind: multiple-choice
+        topic: replication/quorum
+        level: 3
+        ---
+
+        Which ones elect a leader?
+
+        - [x] Raft
+        - [x] Raft or Zab
+        - [ ] FTP
+          > Misconception: Any protocol will do. It only moves files.
+        """;
+
     [Theory]
-    [InlineData("0", "Raft", "Why not “FTP”?", "It only moves files")]
-    [InlineData("2", "FTP", "Why not “Raft”?", "That's the correct one")]
+    [InlineData(Question, "0", "Raft", "Why not “FTP”?", "It only moves files")]
+    [InlineData(Question, "2", "FTP", "Why not “Raft”?", "That's the correct one")]
+    [InlineData(Several, "0", "Raft", "Why not “Raft or Zab”?", "That one is correct")]
+    [InlineData(Several, "0,1,2", "Raft", "Why did you pick “FTP”?", "It only moves files")]
     public async Task The_interviewer_gets_their_choice_and_another_option_to_ask_about(
-        string answer, string chosen, string ask, string goodAnswer)
+        string question, string answer, string chosen, string ask, string goodAnswer)
     {
-        var (team, interview) = await Start(answer);
+        var (team, interview) = await Start(question, answer);
 
         var guide = (await team.Browser.Page(interview)).QuerySelectorAll(".probe dd");
 
@@ -39,7 +57,7 @@ public sealed class TestInterviewPageTests(TeamApp app) : IClassFixture<TeamApp>
     [Fact]
     public async Task The_candidate_gets_no_key_and_the_table_has_both_results()
     {
-        var (team, interview) = await Start("0");
+        var (team, interview) = await Start(Question, "0");
         var link = (await team.Browser.Page(interview)).QuerySelector("#screen-link")!.GetAttribute("value")!;
         using var shown = await team.Browser.Submit(interview, "#screen", ("show", "0"));
 
@@ -53,10 +71,10 @@ public sealed class TestInterviewPageTests(TeamApp app) : IClassFixture<TeamApp>
         Assert.Matches("(?s)1 of 1.*Explained 0 of 1", row.TextContent);
     }
 
-    private async Task<(HiringTeam Team, string Interview)> Start(string answer)
+    private async Task<(HiringTeam Team, string Interview)> Start(string question, string answer)
     {
         var team = await HiringTeam.Create(app);
-        var report = await team.AddAttempt(await team.Assesses(await team.Writes(Question)), "Some Name", answer);
+        var report = await team.AddAttempt(await team.Assesses(await team.Writes(question)), "Some Name", answer);
         using var started = await team.Browser.Submit(
             report, "form:has([name=panel])", ("set", "test"), ("panel", $"{team.Owner}"));
         return (team, started.Target()!);
