@@ -1,6 +1,7 @@
 using Interview.Data.Model;
 using Interview.Data.Sessions;
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Microsoft.EntityFrameworkCore;
 
@@ -11,6 +12,8 @@ public sealed class Exposures(TeamAuthorizer authorizer, ExposureCounts counts, 
 {
     /// <summary>The maximum number of a team's recent attempts that are checked for a leak.</summary>
     internal const int MaxAttempts = 300;
+
+    private readonly LoadQueue<IReadOnlyDictionary<string, Exposure>> _loads = new();
 
     /// <summary>
     /// Returns the exposure of each question that the team has asked, keyed by ID. Answers are included only for the
@@ -26,24 +29,32 @@ public sealed class Exposures(TeamAuthorizer authorizer, ExposureCounts counts, 
                 return null;
             }
 
-            var db = work.Db;
-            var assessmentIds = await db.Assessments
-                .Where(assessmentRow => assessmentRow.OrganizationId == teamId)
-                .Select(assessmentRow => assessmentRow.Id)
-                .ToListAsync(cancel);
-            var quizzes = assessmentIds.ConvertAll(GradedAttempts.GetQuizSlug);
-
-            // Every attempt has a deadline, which the partial index requires.
-            var sessions = db.Sessions.Where(session => quizzes.Contains(session.Quiz) && session.Deadline != null);
-            var attempts = sessions.Where(session =>
-                !db.Candidates.Any(candidateRow => candidateRow.SessionId == session.Id && candidateRow.IsColleague));
-            var askedCounts = await counts.Load(work, sessions, attempts, cancel);
-            var set = await TeamQueries.LoadSet(db, row, cancel);
-            var autoGraded = await questions.ListAutoGraded(db, set.Items, cancel);
-            var answers = await LoadAnswers(work, attempts, autoGraded.ConvertAll(item => item.Question), cancel);
-            return askedCounts.ToDictionary(
-                entry => entry.Key, entry => Exposure.Of(entry.Value, [.. answers[entry.Key]]), StringComparer.Ordinal);
+            // It's the same for every member, and reads thousands of answers, so concurrent requests share it.
+            return await _loads.Run(assessment, async shared => shared ?? await Load(work, row, cancel), cancel);
         }, cancel);
+
+    private async Task<IReadOnlyDictionary<string, Exposure>> Load(
+        TeamContext work, AssessmentRow row, CancellationToken cancel)
+    {
+        var db = work.Db;
+        var teamId = work.TeamId;
+        var assessmentIds = await db.Assessments
+            .Where(assessmentRow => assessmentRow.OrganizationId == teamId)
+            .Select(assessmentRow => assessmentRow.Id)
+            .ToListAsync(cancel);
+        var quizzes = assessmentIds.ConvertAll(GradedAttempts.GetQuizSlug);
+
+        // Every attempt has a deadline, which the partial index requires.
+        var sessions = db.Sessions.Where(session => quizzes.Contains(session.Quiz) && session.Deadline != null);
+        var attempts = sessions.Where(session =>
+            !db.Candidates.Any(candidateRow => candidateRow.SessionId == session.Id && candidateRow.IsColleague));
+        var askedCounts = await counts.Load(work, sessions, attempts, cancel);
+        var set = await TeamQueries.LoadSet(db, row, cancel);
+        var autoGraded = await questions.ListAutoGraded(db, set.Items, cancel);
+        var answers = await LoadAnswers(work, attempts, autoGraded.ConvertAll(item => item.Question), cancel);
+        return askedCounts.ToDictionary(
+            entry => entry.Key, entry => Exposure.Of(entry.Value, [.. answers[entry.Key]]), StringComparer.Ordinal);
+    }
 
     /// <summary>
     /// Loads the answers to the given questions, each with the candidate's score on the rest of them.
