@@ -34,6 +34,7 @@ internal static class KnownMeasurements
     public static ImmutableArray<(string Name, Measurement Measure)> All { get; } =
     [
         .. LoadTests,
+        ("intake", IntakeLoad.Measure),
         ("scenarios", ScenarioSpeed.Measure),
         ("widgets", WidgetSpeed.Measure),
         ("designs", DesignSpeed.Measure),

@@ -27,19 +27,30 @@ internal sealed class PublishedApps : IAsyncDisposable
     /// <param name="content">The content folder, or null for the shipped content.</param>
     /// <param name="core">The core to pin the app to, or null for any core.</param>
     /// <param name="database">The database, or null for a new one.</param>
+    /// <param name="heapBytes">The limit of the managed heap, or null for none.</param>
     public async Task<AppProcess> Interview(
-        CancellationToken cancel, string? content = null, int? core = null, DatabaseOptions? database = null)
+        CancellationToken cancel,
+        string? content = null,
+        int? core = null,
+        DatabaseOptions? database = null,
+        long? heapBytes = null)
     {
         _interview ??= Environment.GetEnvironmentVariable("PUBLISHED_APP") is { Length: > 0 } published
             ? Task.FromResult(Path.Combine(published, "Interview.Web.dll"))
             : Publish(Path.Combine(Root, "src", "Interview.Web"), "Interview.Web", cancel);
         var (provider, connection) = database ?? NewDatabase();
-        return await AppProcess.Start(await _interview, core, new()
+        var settings = new Dictionary<string, string>(StringComparer.Ordinal)
         {
             ["Database__Provider"] = provider.ToString(),
             ["ConnectionStrings__Interview"] = connection,
             ["Content__Path"] = content ?? "content", // the copy that was published with the app
-        }, cancel);
+        };
+        if (heapBytes is not null)
+        {
+            settings["DOTNET_GCHeapHardLimit"] = $"0x{heapBytes:X}";
+        }
+
+        return await AppProcess.Start(await _interview, core, settings, cancel);
     }
 
     /// <summary>Starts the empty template, which is the baseline for the framework's overhead.</summary>

@@ -5,6 +5,7 @@ using Interview.Data.Teams.Keys;
 using Interview.Data.Teams.Lines;
 using Interview.Data.Teams.Marking;
 using Interview.Data.Teams.Members;
+using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Visitors;
@@ -16,12 +17,14 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Interview.Benchmarks.Learners;
 
 /// <summary>
-/// A finished hiring round with a passing score. Each candidate has answered 12 fixed and 2 random choice questions,
-/// and 2 written questions that two reviewers have graded.
+/// A finished hiring round with a passing score. Each candidate has answered 2 written questions that two
+/// reviewers have graded, 2 random choice questions, and fixed ones for the rest.
 /// </summary>
-internal sealed class HiringRound(IServiceProvider services, CancellationToken cancel)
+internal sealed class HiringRound(
+    IServiceProvider services, CancellationToken cancel, int questions = HiringRound.DefaultQuestions)
 {
-    private const int Questions = 16;
+    public const int DefaultQuestions = 16;
+
     private const int Written = 2;
 
     private static readonly string Text = string.Concat(Enumerable.Repeat("I'd write both to an outbox first. ", 20));
@@ -43,14 +46,14 @@ internal sealed class HiringRound(IServiceProvider services, CancellationToken c
     {
         await CreateTeam();
         var asked = bank.Questions.OfType<OpenQuestion>().Take(Written)
-            .Concat<Question>(bank.Questions.OfType<SingleChoiceQuestion>().Take(Questions - Written - 2));
+            .Concat<Question>(bank.Questions.OfType<SingleChoiceQuestion>().Take(questions - Written - 2));
         SetPart[] parts =
             [.. asked.Select(
                 question => new FixedPart(question.Id)), new DrawnPart(2, "replication", 1, 5, "single-choice")];
         _assessment = (await HiringTeam.Assess(services, _members[0], _team, parts, cancel))!.Value;
         await GetService<GradingTeams>().SetOneReviewer(_members[0], _team, _assessment, isWanted: false, cancel);
         foreach (
-            var (member, slot) in _members.SelectMany(_ => Enumerable.Range(0, Questions), (one, slot) => (one, slot)))
+            var (member, slot) in _members.SelectMany(_ => Enumerable.Range(0, questions), (one, slot) => (one, slot)))
         {
             await GetService<Estimates>().Save(member, _team, _assessment, slot, _random.Next(2, 6), cancel);
         }
@@ -61,6 +64,22 @@ internal sealed class HiringRound(IServiceProvider services, CancellationToken c
 
     public async Task<string?> CreateApiKey() =>
         (await GetService<ApiKeys>().Create(_members[0], _team, "Benchmark", ApiScopes.ReadResults, cancel)).Value;
+
+    public Task<AssessmentOverview?> LoadOverview() =>
+        GetService<AssessmentReports>().GetOverview(_members[0], _team, _assessment, cancel);
+
+    /// <summary>Previews a question's exclusion and applies it, as its dialog does.</summary>
+    public async Task Exclude(string contentHash)
+    {
+        var request = new CorrectionRequest(contentHash, contentHash) { LeavesOut = true };
+        var corrections = GetService<Corrections>();
+        await corrections.Preview(_members[0], _team, _assessment, request, cancel);
+        var outcome = await corrections.Apply(_members[0], _team, _assessment, request, "It's ambiguous", cancel);
+        if (outcome != TeamOutcome.Succeeded)
+        {
+            throw new NotMeasuredException($"The question was not excluded: {outcome}.");
+        }
+    }
 
     /// <summary>Has more candidates finish, and grades their answers.</summary>
     public async Task AddCandidates(int count)
@@ -93,7 +112,7 @@ internal sealed class HiringRound(IServiceProvider services, CancellationToken c
         var browser = await GetService<VisitorAccounts>().Create(cancel);
         var candidate = await GetService<AssessmentSeats>().Start(key, browser, cancel);
         var (learner, session) = (await GetService<AssessmentSeats>().Find(browser, candidate!.Value, cancel))!;
-        foreach (var index in Enumerable.Range(0, Questions))
+        foreach (var index in Enumerable.Range(0, questions))
         {
             var text = index < Written ? OpenQuestion.Submission("", Text) : $"{_random.Next(2)}";
             await GetService<QuizSessions>()

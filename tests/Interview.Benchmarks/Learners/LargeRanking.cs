@@ -7,28 +7,54 @@ namespace Interview.Benchmarks.Learners;
 
 /// <summary>A running app with one test that many candidates have finished, and the clients that read it.</summary>
 internal sealed class LargeRanking(
-    ServiceProvider services, HiringRound round, AppProcess app, int candidates, CancellationToken cancel)
-    : IAsyncDisposable
+    ServiceProvider services,
+    HiringRound round,
+    Func<Task<AppProcess>> startApp,
+    int candidates,
+    CancellationToken cancel) : IAsyncDisposable
 {
     private const int PlayedCandidates = 50;
 
-    private readonly Visitor _owner = new(app.Address);
-    private readonly HttpClient _api = new() { BaseAddress = app.Address };
+    private AppProcess? _app;
+    private Visitor _owner = null!;
+    private HttpClient _api = null!;
     private int _finished = candidates;
 
-    public static async Task<LargeRanking> Start(
-        PublishedApps apps, QuestionBank bank, int candidates, CancellationToken cancel)
+    /// <summary>The round in this process, which shares the app's database.</summary>
+    public HiringRound Round => round;
+
+    public TimeSpan ProcessorTime => _app!.ProcessorTime;
+
+    /// <summary>Fills the database. <see cref="Restart"/> starts the app.</summary>
+    /// <param name="heapBytes">The limit of the app's managed heap, or null for none.</param>
+    public static async Task<LargeRanking> Create(
+        PublishedApps apps,
+        QuestionBank bank,
+        int candidates,
+        CancellationToken cancel,
+        int questions = HiringRound.DefaultQuestions,
+        long? heapBytes = null)
     {
         var database = apps.NewDatabase();
         var services = await AppServices.Create(database, bank, cancel);
-        var round = new HiringRound(services, cancel);
+        var round = new HiringRound(services, cancel, questions);
         await round.Play(bank, PlayedCandidates);
         await CandidateCopier.Copy(database.ConnectionString, PlayedCandidates, candidates, cancel);
-        return new LargeRanking(services, round, await apps.Interview(cancel, database: database), candidates, cancel);
+        return new LargeRanking(services, round, StartApp, candidates, cancel);
+
+        Task<AppProcess> StartApp() => apps.Interview(cancel, database: database, heapBytes: heapBytes);
     }
 
-    public async Task SignIn()
+    /// <summary>Starts the app with empty caches, and signs in.</summary>
+    public async Task Restart()
     {
+        await Stop();
+        _app = await startApp();
+        _owner = new Visitor(_app.Address);
+
+        // On a busy machine, a first page can take longer than the default timeout.
+        _owner.Client.Timeout = Timeout.InfiniteTimeSpan;
+        _api = new HttpClient { BaseAddress = _app.Address };
         await _owner.Submit(
             await _owner.Load("/account/sign-in", cancel),
             "/account/sign-in",
@@ -52,10 +78,19 @@ internal sealed class LargeRanking(
 
     public async ValueTask DisposeAsync()
     {
-        _api.Dispose();
-        _owner.Dispose();
-        await app.DisposeAsync();
+        await Stop();
         await services.DisposeAsync();
+    }
+
+    public async Task Stop()
+    {
+        if (_app is not null)
+        {
+            _api.Dispose();
+            _owner.Dispose();
+            await _app.DisposeAsync();
+            _app = null;
+        }
     }
 
     private async Task LoadPage(string url, string expected)

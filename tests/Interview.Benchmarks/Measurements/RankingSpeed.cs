@@ -23,10 +23,10 @@ internal static class RankingSpeed
         PublishedApps apps, [EnumeratorCancellation] CancellationToken cancel)
     {
         var bank = QuestionBank.Load(PublishedApps.Content);
-        await using var small = await LargeRanking.Start(apps, bank, 1000, cancel);
-        await using var large = await LargeRanking.Start(apps, bank, 10_000, cancel);
-        await small.SignIn();
-        await large.SignIn();
+        await using var small = await LargeRanking.Create(apps, bank, 1000, cancel);
+        await using var large = await LargeRanking.Create(apps, bank, 10_000, cancel);
+        await small.Restart();
+        await large.Restart();
         foreach (var (name, load) in Requests)
         {
             yield return await Compare($"a page of {name}", small, large, app => Time(app, load));

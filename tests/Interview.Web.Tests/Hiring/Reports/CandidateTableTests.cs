@@ -78,7 +78,7 @@ public sealed class CandidateTableTests(TeamApp app)
         await table.Expect(".decision-bar", "up to 200 together, so that leaves 3 for afterward");
         await table.Press("Next page");
 
-        await table.Expect(".mud-table-page-number-information", "51-100");
+        await table.Expect(".mud-table-pagination-caption", "51-100");
         await table.Expect(".decision-bar output", "200 selected");
         Assert.Equal(50, table.Page.FindAll("td [type=checkbox][checked]").Count);
     }
