@@ -90,6 +90,8 @@ class CandidateScreen extends PollingElement {
 class LiveInterview extends PollingElement {
   #screen = missingScreen;
   #hasFailed = false;
+  /** The candidate follows whoever showed them a question, but not a colleague who only reads along. */
+  #isPresenting = false;
   #startedAt = 0;
   #clock = 0;
   #steps = new InterviewSteps(this, () => this.#followStep());
@@ -97,7 +99,7 @@ class LiveInterview extends PollingElement {
   connectedCallback() {
     super.connectedCallback();
     this.#steps.restore();
-    this.addEventListener("click", (event) => this.#startClock(event));
+    this.addEventListener("click", (event) => this.#goOn(event));
     this.#clock = window.setInterval(() => this.#tick(), 250);
     this.onsubmit = (/** @type {SubmitEvent} */ event) => { this.#show(event); };
     this.addEventListener("input", uncheckContradictions, true);
@@ -152,11 +154,18 @@ class LiveInterview extends PollingElement {
     view?.querySelector(".live-run")?.toggleAttribute("hidden", shown !== `${this.#steps.current - 1} widget`);
   }
 
-  /** Start starts the clock, unless a colleague already has. @param {Event} event */
-  #startClock({ target }) {
-    const isStart = target instanceof HTMLElement && target.dataset.go === "1" && this.#steps.current === 1;
-    if (isStart && this.#screen !== missingScreen && !this.#startedAt && !this.#screen.isOver) {
-      this.#send("");
+  /** Runs after Start, Next, or Back has changed the step. @param {Event} event */
+  #goOn({ target }) {
+    if (!(target instanceof HTMLElement) || !target.dataset.go || this.#screen === missingScreen) {
+      return;
+    }
+
+    const index = this.#steps.current - 1;
+    const isQuestion = index >= 0 && this.#steps.current < this.#steps.last;
+    if (index === 0 && !this.#startedAt && !this.#screen.isOver) {
+      this.#send(""); // starts the clock
+    } else if (isQuestion && this.#isPresenting && parseInt(this.#screen.shown) === index - Number(target.dataset.go)) {
+      this.#send(`${index}`);
     }
   }
 
@@ -185,6 +194,7 @@ class LiveInterview extends PollingElement {
 
     event.preventDefault();
     const button = event.submitter?.getAttribute("value") ?? "";
+    this.#isPresenting ||= !Number.isNaN(parseInt(button));
     if (button === "end") {
       this.#steps.go(this.#steps.last);
     }

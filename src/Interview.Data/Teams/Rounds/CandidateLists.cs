@@ -98,8 +98,8 @@ public sealed class CandidateLists(
         var untold = (await statuses.ListWaiting()).Select(status => status.Id).ToHashSet();
         var firstRecords = await CandidateIdentity.MapToFirstRecords(work, CandidateIdentity.QueryConnected(work));
         var others = query.IsRanking ? await loader.ListOtherRounds(rounds, firstRecords) : [];
-        var marked = rounds.ConvertAll(MarkUntold);
-        var people = ListedCandidateLoader.GroupByPerson(marked.Concat(others.Select(MarkUntold)), firstRecords);
+        var marked = TestRound.LeaveToInterviews([.. rounds.Concat(others).Select(MarkUntold)]);
+        var people = ListedCandidateLoader.GroupByPerson(marked, firstRecords);
         if (others.Count > 0)
         {
             // A test that the member grades blind stands apart from its person, and so may be in no row.
@@ -107,7 +107,7 @@ public sealed class CandidateLists(
             people.RemoveAll(person => !Array.Exists(person, round => ranked.Contains(round.Id)));
         }
 
-        return new CandidateSelection(query, people, marked);
+        return new CandidateSelection(query, people, marked[..rounds.Count]);
 
         CandidateRound MarkUntold(CandidateRound round) =>
             round.IsDecidable && untold.Contains(round.Id) ? round with { IsUntold = true } : round;

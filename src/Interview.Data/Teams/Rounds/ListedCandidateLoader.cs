@@ -43,7 +43,8 @@ internal sealed class ListedCandidateLoader(TeamContext work, RoundReader reader
     {
         var ids = await CandidateIdentity.ListRecords(work, page.ConvertAll(row => row.Main.Record));
         var records = work.Db.Candidates.Where(row => ids.Contains(row.Id));
-        var rounds = page.Select(row => row.Main).UnionBy(await reader.ListForRecords(ids), round => round.Id);
+        var rounds = TestRound.LeaveToInterviews(
+            [.. page.Select(row => row.Main).UnionBy(await reader.ListForRecords(ids), round => round.Id)]);
         var people = GroupByPerson(rounds, await CandidateIdentity.MapToFirstRecords(work, records));
         var listed = page.ConvertAll(row =>
             row with { Rounds = people.Single(person => person.Any(round => round.Id == row.Main.Id)) });

@@ -17,7 +17,10 @@ public sealed record TestRound(RoundSource Source, RankedCandidate Result, Score
     public override string? Email => Result.Email;
 
     /// <inheritdoc/>
-    public override RoundStage Stage => GetStage(Result);
+    public override RoundStage Stage => IsLeftToInterview ? RoundStage.Closed : GetStage(Result);
+
+    /// <summary>Whether it has no decision, and needs none, because an interview talks through it.</summary>
+    public bool IsLeftToInterview { get; init; }
 
     /// <inheritdoc/>
     public override Decision? Decision => Result.IsForReader || Result.NeedsScorecard ? null : Result.Decision;
@@ -39,4 +42,16 @@ public sealed record TestRound(RoundSource Source, RankedCandidate Result, Score
         { IsFinal: true } => RoundStage.ToDecide,
         _ => RoundStage.ToGrade,
     };
+
+    /// <summary>Marks the undecided tests that one of the interviews talks through.</summary>
+    internal static List<CandidateRound> LeaveToInterviews(List<CandidateRound> rounds)
+    {
+        var discussed = rounds.Where(round => round is InterviewRound { Interview.IsAboutTest: true })
+            .Select(round => round.Record)
+            .ToHashSet();
+        return rounds.ConvertAll(round =>
+            round is TestRound { Stage: RoundStage.ToDecide } test && discussed.Contains(test.Record)
+                ? test with { IsLeftToInterview = true }
+                : round);
+    }
 }

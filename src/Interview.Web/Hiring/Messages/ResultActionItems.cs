@@ -11,7 +11,8 @@ namespace Interview.Web.Hiring.Messages;
 /// <summary>
 /// A curator's action items: suspect answer keys, decisions, and edits that invited people don't have.
 /// </summary>
-internal sealed class ResultActionItems(AssessmentReports reports, SetUpdates updates, InterviewDecisions interviews)
+internal sealed class ResultActionItems(
+    AssessmentReports reports, SetUpdates updates, InterviewDecisions interviews, Scorecards scorecards)
 {
     /// <summary>Scores are computed rather than stored, so only the latest assessments are loaded.</summary>
     private const int MaxAssessments = 3;
@@ -24,7 +25,9 @@ internal sealed class ResultActionItems(AssessmentReports reports, SetUpdates up
         {
             if (await reports.GetOverview(user, team, assessment.Id) is { } overview)
             {
-                items.AddRange(ListForAssessment(assessment, overview, $"/teams/{team}/assessments/{assessment.Id}"));
+                var undecided = await CountUndecided(user, team, assessment, overview);
+                var address = $"/teams/{team}/assessments/{assessment.Id}";
+                items.AddRange(ListForAssessment(assessment, overview, undecided, address));
             }
         }
 
@@ -49,11 +52,20 @@ internal sealed class ResultActionItems(AssessmentReports reports, SetUpdates up
         return items;
     }
 
-    private static IEnumerable<ActionItem> ListForAssessment(
-        Assessment assessment, AssessmentOverview overview, string address)
+    /// <summary>A test that an interview talks through is decided there.</summary>
+    private async Task<int> CountUndecided(Guid user, Guid team, Assessment assessment, AssessmentOverview overview)
     {
-        var undecidedCount = overview.Ranking
+        var held = await scorecards.List(user, team, new(Set: assessment.Set)) ?? [];
+        var discussed = held.Where(
+            interview => interview is { IsAboutTest: true, Status: not LiveInterviewStatus.Canceled })
+            .Select(interview => interview.Candidate.Id);
+        return overview.Ranking.ExceptBy(discussed, candidate => candidate.Id)
             .Count(candidate => TestRound.GetStage(candidate) == RoundStage.ToDecide);
+    }
+
+    private static IEnumerable<ActionItem> ListForAssessment(
+        Assessment assessment, AssessmentOverview overview, int undecidedCount, string address)
+    {
         if (undecidedCount == 0)
         {
             yield break;

@@ -29,7 +29,7 @@ internal static class DecisionLabels
     /// <summary>Says whether a round's candidate has been told. It's empty if there's nothing to tell.</summary>
     public static string Describe(DecisionStatus status) => status switch
     {
-        { IsTold: true, Sent.Email: null } => "Copied",
+        { IsTold: true, Sent.Email: null } => "Message copied",
         { IsTold: true, Sent.Email: EmailState.Sent } => "Sent",
         { IsTold: true } => EmailStatusLabels.DescribeState(status.Sent!.Email)!,
         { Sent: { HasFailed: false } sent } when sent.Decision != status.Decision => DescribeSent(sent.Decision),

@@ -5,6 +5,7 @@ using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Marking;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Reports;
+using Interview.Data.Teams.Rounds;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Microsoft.Extensions.DependencyInjection;
@@ -68,6 +69,22 @@ public abstract class TestInterviewTests(Database database)
         Assert.Equal(((1, 1), 4), (held.Explained, held.ScoredCount));
         var ranked = Assert.Single((await Get<AssessmentReports>().GetRanking(_team.Owner, _team.Id, _test, Cancel))!);
         Assert.Equal(5, ranked.Points);
+    }
+
+    [Fact]
+    public async Task Its_decision_is_the_only_one_that_is_due()
+    {
+        await Publish((Choice, Options));
+        var interview = await Start(await Take("0"));
+        var scorecard = new Scorecard([new([])], Recommendation.No, "");
+        await Get<Scorecards>().Submit(_team.Owner, _team.Id, interview, scorecard, Cancel);
+
+        var due = await _team.ListCandidates(_team.Owner);
+        await Get<InterviewDecisions>().Decide(_team.Owner, _team.Id, [interview], Decision.Decline, "Weak", Cancel);
+
+        Assert.Equal(interview, Assert.Single(due.Rows[0].Rounds, round => round.Stage == RoundStage.ToDecide).Id);
+        var counts = (await _team.ListCandidates(_team.Owner, new() { Test = _test })).StageCounts;
+        Assert.Equal((0, 1), (counts[RoundStage.ToDecide], counts[RoundStage.Decided]));
     }
 
     [Fact]

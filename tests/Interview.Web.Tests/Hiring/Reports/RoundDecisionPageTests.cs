@@ -79,7 +79,7 @@ public sealed class RoundDecisionPageTests(TeamApp app) : IAsyncLifetime
         await table.Change("[name=reason]", "Vague");
         await table.CloseDialog("Decline and copy");
 
-        await table.Expect(".round-cell:not(.test-cell) .round-status", "Copied");
+        await table.Expect(".round-cell:not(.test-cell) .round-status", "Message copied");
         Assert.Equal("Hi Ines,\n\nNot this time.\n", Assert.Single(_script!.Invocations["copy"]).Arguments[0]);
         Assert.Contains("Not this time.", Texts(await app.CreateClient().Page($"/assess/{_key}"), ".typed"));
     }

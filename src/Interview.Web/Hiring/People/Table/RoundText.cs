@@ -46,6 +46,7 @@ internal static class RoundText
         { Decision: Decision.Advance } => "Advanced",
         { Decision: Decision.Decline } => "Declined",
         { Stage: RoundStage.ToDecide } => "To decide",
+        TestRound { IsLeftToInterview: true } => "See the interview",
         TestRound { Result.IsForReader: true } => "Needs your grades",
         TestRound { Result.NeedsScorecard: true } => "Hidden until you submit your scorecard",
         TestRound { Result.ReopenedMinutes: not null } => "Reopened",
