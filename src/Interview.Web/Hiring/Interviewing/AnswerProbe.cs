@@ -1,4 +1,3 @@
-using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Interviews;
 using Interview.Questions;
 using Interview.Questions.Checking;
@@ -13,6 +12,7 @@ namespace Interview.Web.Hiring.Interviewing;
 /// <param name="GoodAnswer">It's empty if the question's author wrote nothing that says.</param>
 internal sealed record AnswerProbe(string Ask, IReadOnlyList<RichText> GoodAnswer)
 {
+    /// <summary>Chooses the probe that suits the kind of question, and how it was answered.</summary>
     /// <param name="question">What the candidate is shown now, which has new numbers if it's a calculation.</param>
     public static AnswerProbe Create(LiveInterviewItem item, Question question, TestAnswer answer, QuestionBank bank)
     {

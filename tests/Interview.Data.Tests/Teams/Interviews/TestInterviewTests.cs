@@ -2,7 +2,6 @@ using System.Text.Json;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.Marking;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Rounds;

@@ -73,10 +73,10 @@ internal sealed class ImportMatcher(OwnQuestions parser, IEnumerable<TeamItem> i
         CancellationToken cancel)
     {
         var byFirstLine = existing.ToLookup(GetFirstLine, StringComparer.Ordinal);
-
-        // Exact copies go first, so that a row that was copied with its ID can't take the place of its original.
         var byId = existing.ToLookup(question => question.Id, StringComparer.Ordinal);
         var byText = existing.ToLookup(OwnQuestions.GetTextWithoutId, StringComparer.Ordinal);
+
+        // Exact copies go first, so that a row that was copied with its ID can't take the place of its original.
         MatchEach(row => byId[row.IdInFile ?? ""].Where(question => IsFileOf(question, row, byText)));
         MatchBy(OwnQuestions.GetTextWithoutId, (_, _) => true);
         MatchBy(question => question.Prompt.Html + GetAnswers(question), (_, _) => true);
@@ -97,13 +97,8 @@ internal sealed class ImportMatcher(OwnQuestions parser, IEnumerable<TeamItem> i
         void MatchEach(Func<ImportRow, IEnumerable<Question>> listCandidates)
         {
             var unmatchedCount = existing.Count(question => !_matchedIds.Contains(question.Id));
-            foreach (var row in rows.Where(row => row.Match is null))
+            foreach (var row in rows.Where(row => row.Match is null).TakeWhile(_ => unmatchedCount > 0))
             {
-                if (unmatchedCount == 0)
-                {
-                    return;
-                }
-
                 cancel.ThrowIfCancellationRequested();
                 if (listCandidates(row).FirstOrDefault(other => !_matchedIds.Contains(other.Id)) is { } match)
                 {
