@@ -49,8 +49,13 @@ public sealed record TestAnswer(AttemptItem Item, int? MissedPoint)
     public IEnumerable<int> ListCorrectOptions() => Item.Question switch
     {
         SingleChoiceQuestion single => Item.History.ListCorrectOptions(single),
-        ChoiceQuestion when Item.Solution is ChoiceQuestion keyed =>
-            keyed.Options.Index().Where(option => option.Item.IsRight).Select(option => option.Index),
+        ChoiceQuestion asked when Item.Solution is ChoiceQuestion keyed =>
+            Enumerable.Range(0, asked.OptionCount).Where(index => FindOption(keyed, asked, index)?.IsRight == true),
         _ => [],
     };
+
+    /// <summary>A correction may have moved the option, or else reworded it.</summary>
+    private static ChoiceOption? FindOption(ChoiceQuestion keyed, ChoiceQuestion asked, int index) =>
+        keyed.Options.FirstOrDefault(option => option.Text == asked.Options[index].Text)
+        ?? (keyed.OptionCount == asked.OptionCount ? keyed.Options[index] : null);
 }

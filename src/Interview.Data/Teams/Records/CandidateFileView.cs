@@ -31,11 +31,18 @@ internal sealed record CandidateFileView(bool NamesMembers, IReadOnlySet<string>
     /// Returns the view for self-service downloads: what the candidate's page shows, plus more once the decision is
     /// sent.
     /// </summary>
-    public CandidateFileView ToSelfService(CandidateRow row, AssessmentTerms terms, bool isScoreShown)
+    /// <param name="interview">The interview whose decision stands in for the test's, if any.</param>
+    public CandidateFileView ToSelfService(
+        CandidateRow row, LiveInterviewRow? interview, AssessmentTerms terms, bool isScoreShown)
     {
         // A message that wasn't emailed may never have reached them, so changing the decision takes it back.
         var isTold = row.SentDecision == row.Decision || row.DecisionEmailState == EmailState.Sent;
         var toldAt = isTold ? row.DecisionSentAt : null;
+        if (interview is not null && interview.SentDecision == interview.Decision)
+        {
+            toldAt ??= interview.DecisionSentAt;
+        }
+
         return this with
         {
             IsSelfService = true,

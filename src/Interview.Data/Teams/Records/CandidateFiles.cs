@@ -159,8 +159,9 @@ public sealed class CandidateFiles(
         await heartbeat.ConfirmDeadline(row.SessionId, cancel);
         var session = await db.Sessions.SingleOrDefaultAsync(sessionRow => sessionRow.Id == row.SessionId, cancel);
         var showsScore = assessment.Terms.Shows != CandidateView.Nothing && session?.AcceptsText(work.Now) == false;
+        var interview = row.Decision == Decision.Open ? await DemographicSurveys.FindDecidedInterview(db, row.Id) : null;
         return await Load(
-            work, row, isFinal => view.ToSelfService(row, assessment.Terms, showsScore && isFinal), cancel);
+            work, row, isFinal => view.ToSelfService(row, interview, assessment.Terms, showsScore && isFinal), cancel);
     }
 
     /// <summary>Loads a file. What the viewer sees may depend on whether the result is final.</summary>

@@ -53,9 +53,10 @@ public sealed class DemographicSurveys(
             }
 
             var candidate = await QueryEligibleCandidate(db, key).SingleAsync();
+            var told = candidate.SentDecision ?? (await FindDecidedInterview(db, candidate.Id))?.SentDecision;
             foreach (var counter in counters)
             {
-                await IncrementCounter(db, candidate.AssessmentId, candidate.SentDecision == Decision.Advance, counter);
+                await IncrementCounter(db, candidate.AssessmentId, told == Decision.Advance, counter);
             }
 
             return TeamOutcome.Succeeded;
@@ -79,9 +80,15 @@ public sealed class DemographicSurveys(
                 return [];
             }
 
+            var decided = QueryDecidedInterviews(work.Db);
             var decisions = await work.Db.Candidates
                 .Where(row => row.AssessmentId == assessment && !row.IsColleague)
-                .Select(row => row.Decision)
+                .Select(row => row.Decision != Decision.Open
+                    ? row.Decision
+                    : decided.Where(interview => interview.CandidateId == row.Id)
+                        .OrderBy(interview => interview.Id)
+                        .Select(interview => (Decision?)interview.Decision)
+                        .FirstOrDefault())
                 .ToListAsync(cancel);
             var everyone = new GroupCount(
                 decisions.Count(decision => decision == Decision.Advance) + GetCount(DeletedCounter).Advanced,
@@ -102,15 +109,26 @@ public sealed class DemographicSurveys(
         }, cancel);
 
     /// <summary>Counts a deleted candidate's decision, because survey answers are weighted by all decisions.</summary>
-    internal static Task CountDeleted(InterviewDb db, CandidateRow row)
+    internal static async Task CountDeleted(InterviewDb db, CandidateRow row)
     {
-        if (row.IsColleague || row.Decision == Decision.Open)
+        var decision = row.Decision;
+        if (decision == Decision.Open && row.SessionId is not null)
         {
-            return Task.CompletedTask;
+            decision = (await FindDecidedInterview(db, row.Id))?.Decision ?? Decision.Open;
         }
 
-        return IncrementCounter(db, row.AssessmentId, row.Decision == Decision.Advance, DeletedCounter);
+        if (!row.IsColleague && decision != Decision.Open)
+        {
+            await IncrementCounter(db, row.AssessmentId, decision == Decision.Advance, DeletedCounter);
+        }
     }
+
+    /// <summary>Finds the interview whose decision stands in for that of a test without one.</summary>
+    internal static Task<LiveInterviewRow?> FindDecidedInterview(InterviewDb db, Guid record) =>
+        QueryDecidedInterviews(db).OrderBy(row => row.Id).FirstOrDefaultAsync(row => row.CandidateId == record);
+
+    private static IQueryable<LiveInterviewRow> QueryDecidedInterviews(InterviewDb db) =>
+        db.LiveInterviews.Where(row => row.Decision != Decision.Open && row.CanceledAt == null);
 
     private static ImmutableArray<GroupRate> ComputeRates(GroupCount everyone, Dictionary<string, GroupCount> groups) =>
     [
@@ -129,7 +147,9 @@ public sealed class DemographicSurveys(
     private static IQueryable<CandidateRow> QueryEligibleCandidate(InterviewDb db, string key)
     {
         var hash = LinkKey.Hash(key);
-        return db.Candidates.Where(row => row.KeyHash == hash && row.DecisionSentAt != null && !row.IsColleague)
+        var told = QueryDecidedInterviews(db).Where(row => row.DecisionSentAt != null).Select(row => row.CandidateId);
+        return db.Candidates.Where(row => row.KeyHash == hash && !row.IsColleague)
+            .Where(row => row.DecisionSentAt != null || (row.Decision == Decision.Open && told.Contains(row.Id)))
             .Where(row => db.Assessments.Any(
                 assessment => assessment.Id == row.AssessmentId && !assessment.Terms.SkipsDemographicSurvey));
     }

@@ -44,5 +44,5 @@ internal sealed record AnswersVersion(
     }
 
     private static bool IsAwaitingVerdictOrText(AttemptItem item) =>
-        item.IsBeingJudged || (item.Response is null && !item.Rubric.IsEmpty);
+        item.Saved.Verdict == StoredVerdicts.Pending || (item.Response is null && !item.Rubric.IsEmpty);
 }

@@ -78,7 +78,7 @@ public sealed class CandidateLists(
             Total = selection.Total,
             StageCounts = selection.CountStages(),
             GroupCounts = isGrouped ? selection.CountGroups() : [],
-            HasSeveralRankings = HasSeveralRankings([.. rounds.OfType<InterviewRound>()]),
+            HasSeveralRankings = query.Set is not null && HasSeveralRankings([.. rounds.OfType<InterviewRound>()]),
             Sources = await reader.ListSources(),
             UntoldCount = selection.UntoldCount,
             Statuses = (await statuses.List([.. decidable])).ToDictionary(status => status.Id),

@@ -69,9 +69,17 @@ internal sealed class CandidateSelection
 
     private CandidateRound? FindSelectable(CandidateRound main, CandidateRound[] rounds)
     {
+        // A selection can also be decided, so it never reaches into another role.
         if (_query.IsUntold && !main.IsUntold)
         {
-            return Array.FindLast(rounds, round => round.IsUntold);
+            return Array.FindLast(rounds, round => round.IsUntold && round.Record == main.Record);
+        }
+
+        if (main is TestRound { IsLeftToInterview: true })
+        {
+            return Array.Find(rounds, round => round is InterviewRound { Interview.IsAboutTest: true, IsDecidable: true }
+                && round.Record == main.Record
+                && _query.MatchesStage(round));
         }
 
         if (!main.IsDecidable || !_query.MatchesStage(main))
