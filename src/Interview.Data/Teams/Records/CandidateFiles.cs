@@ -159,7 +159,9 @@ public sealed class CandidateFiles(
         await heartbeat.ConfirmDeadline(row.SessionId, cancel);
         var session = await db.Sessions.SingleOrDefaultAsync(sessionRow => sessionRow.Id == row.SessionId, cancel);
         var showsScore = assessment.Terms.Shows != CandidateView.Nothing && session?.AcceptsText(work.Now) == false;
-        var interview = row.Decision == Decision.Open ? await DemographicSurveys.FindDecidedInterview(db, row.Id) : null;
+        var interview = row.Decision == Decision.Open
+            ? await DemographicSurveys.FindDecidedInterview(db, row.Id)
+            : null;
         return await Load(
             work, row, isFinal => view.ToSelfService(row, interview, assessment.Terms, showsScore && isFinal), cancel);
     }

@@ -77,7 +77,8 @@ internal sealed class CandidateSelection
 
         if (main is TestRound { IsLeftToInterview: true })
         {
-            return Array.Find(rounds, round => round is InterviewRound { Interview.IsAboutTest: true, IsDecidable: true }
+            return Array.Find(
+                rounds, round => round is InterviewRound { Interview.IsAboutTest: true, IsDecidable: true }
                 && round.Record == main.Record
                 && _query.MatchesStage(round));
         }

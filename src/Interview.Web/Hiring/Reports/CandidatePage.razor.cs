@@ -80,6 +80,9 @@ public sealed partial class CandidatePage
     private List<CandidateRecord> OtherTests =>
         [.. _profile!.Records.Where(record => record.TestTitle is not null && !IsShownInDetail(record))];
 
+    private bool IsTalkedThrough => _liveInterviews.Any(interview => interview.Candidate.Id == CandidateId
+        && interview is { IsAboutTest: true, Status: not LiveInterviewStatus.Canceled });
+
     private List<Guid> UsedSets =>
     [
         .. _liveInterviews.Where(interview => interview.Status != LiveInterviewStatus.Canceled)

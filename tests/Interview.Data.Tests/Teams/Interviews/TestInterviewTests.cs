@@ -3,10 +3,13 @@ using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Members;
+using Interview.Data.Teams.Messages;
+using Interview.Data.Teams.Records;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Rounds;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
+using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Teams.Interviews;
@@ -84,6 +87,31 @@ public abstract class TestInterviewTests(Database database)
         Assert.Equal(interview, Assert.Single(due.Rows[0].Rounds, round => round.Stage == RoundStage.ToDecide).Id);
         var counts = (await _team.ListCandidates(_team.Owner, new() { Test = _test })).StageCounts;
         Assert.Equal((0, 1), (counts[RoundStage.ToDecide], counts[RoundStage.Decided]));
+    }
+
+    [Fact]
+    public async Task Its_decision_opens_the_survey_of_the_test()
+    {
+        await Publish((Choice, Options));
+        var link = await _team.Invites(
+            await _team.Assesses(_set, TestTeam.Terms(database) with { SkipsDemographicSurvey = false }));
+        await (await Attempt.Start(database, link.Key)).Submits();
+        var interview = await Start(link.Candidate);
+        await Get<Scorecards>()
+            .Submit(_team.Owner, _team.Id, interview, new([new([0])], Recommendation.Yes, ""), Cancel);
+        await Get<InterviewDecisions>().Decide(_team.Owner, _team.Id, [interview], Decision.Advance, "Clear", Cancel);
+        Assert.Null(await Get<DemographicSurveys>().HasAnswered(link.Key, Cancel));
+
+        var message = new DecisionMailing(Decision.Advance, "Our news", [interview]) { IsCopied = true };
+        await Get<DecisionMessages>().Send(_team.Owner, _team.Id, message, Cancel);
+        var answers = new Dictionary<string, string>(StringComparer.Ordinal) { ["gender"] = "Woman" };
+
+        Assert.Equal(TeamOutcome.Succeeded, await Get<DemographicSurveys>().Submit(link.Key, answers, Cancel));
+        await Get<CandidateData>().Delete(_team.Owner, _team.Id, link.Candidate, Cancel);
+        await using var db = database.Context();
+        var tests = db.Assessments.Where(row => row.OrganizationId == _team.Id).Select(row => row.Id);
+        var counts = await db.GroupCounts.Where(row => tests.Contains(row.AssessmentId)).ToListAsync(Cancel);
+        Assert.Equal([true, true], counts.Select(row => row.IsAdvanced)); // her group, and everyone who was deleted
     }
 
     [Fact]

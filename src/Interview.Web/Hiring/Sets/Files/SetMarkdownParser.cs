@@ -147,8 +147,12 @@ internal sealed partial class SetMarkdownParser
 
         SetPart part = draw.Success ? ParseDraw(draw) : new FixedPart(question);
         var count = Math.Max(1, (part as DrawnPart)?.Count ?? 1);
-        part = part with { Points = ParseAmount(
-            worth, "points", count), Minutes = ParseAmount(worth, "minutes", count) };
+        part = part with
+        {
+            Points = ParseAmount(
+            worth, "points", count),
+            Minutes = ParseAmount(worth, "minutes", count)
+        };
         var section = _sections[^1];
         _sections[^1] = section with { Parts = section.Parts.Add(part) };
         return null;

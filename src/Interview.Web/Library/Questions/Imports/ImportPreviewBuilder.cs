@@ -98,7 +98,8 @@ internal sealed class ImportPreviewBuilder(OwnQuestions parser, ImportFile file,
     {
         var note = new Note(imported.Line, $"“{imported.Name.Replace('-', ' ')}” was skipped. {reason}");
         var source = new SourceText(
-            imported.Line, QuestionSource.GetBody(imported.Text)) { Location = imported.PathInSet };
+            imported.Line, QuestionSource.GetBody(imported.Text))
+        { Location = imported.PathInSet };
         _notes.Add(note);
         _unused.Add(new UnusedText(source, UnusedReason.ForSkipped(reason), _rows.Count) { Note = note });
     }
