@@ -77,8 +77,9 @@ internal sealed record AnswerProbe(string Ask, IReadOnlyList<RichText> GoodAnswe
         if (answer.Item.Score < 1 && options[(IsPicked: false, IsCorrect: true)].FirstOrDefault() is { } missed)
         {
             var verdict = RichText.Of(key.Count == 1 ? "That's the correct one." : "That one is correct.");
-            return Create(
-                Ask("Why not", missed), [verdict, .. mistakes.Select(option => option.Feedback), explanation]);
+            var flaws = mistakes.Select(option => option.Feedback).OfType<RichText>()
+                .Select(flaw => RichText.Of($"About their choice: {flaw.Plain}"));
+            return Create(Ask("Why not", missed), [verdict, explanation, .. flaws]);
         }
 
         if (mistakes is [var mistake, ..])
