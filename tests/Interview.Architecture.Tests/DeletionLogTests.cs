@@ -17,8 +17,8 @@ public sealed class DeletionLogTests
         // These convert the rows of earlier releases.
         "Format8Test.cs", "Step01NumericAnswers.cs", "Step02ShortInterviewDrafts.cs", "Step12CandidateRooms.cs",
 
-        // This undoes an import, which is an edit like any other that a restore takes back.
-        "ItemImports.cs",
+        // These undo an import, which is an edit like any other that a restore takes back.
+        "ItemImports.cs", "SetImports.cs",
 
         // These update a test or undo that. They replace its corrections and estimates, and move its invitations.
         "AppliedUpdate.cs", "SetUpdateWriter.cs", "TestSplit.cs",

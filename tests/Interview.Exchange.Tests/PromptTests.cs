@@ -92,6 +92,8 @@ public sealed class PromptTests
     [InlineData("Question,A,B,Answer\nWhich ends?,Mutex,Lease (correct),B", "its answer")]
     [InlineData("---\nkind: open\ntitle: Locks\n---\n\nWhy lock?\n\nAnswer: Races", "its answer")]
     [InlineData("Question,Answer\nWhich ends? A) Mutex B) Lease,B) Lease", "its options")]
+    [InlineData("1. TCP is connectionless. F", "its answer")]
+    [InlineData("Question,Topic\nA lease expires. (True),Locks", "its answer")]
     public void A_question_that_shows_too_much_is_held_back(string text, string reason) =>
         Assert.Contains(
             reason, Assert.Single(Read(text).Files).Doubts.FirstOrDefault()?.Message, StringComparison.Ordinal);

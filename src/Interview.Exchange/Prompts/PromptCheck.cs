@@ -63,6 +63,11 @@ internal sealed class PromptCheck(Item item, string prompt)
             return new Doubt("The question seems to show its answer", Unescape(marked));
         }
 
+        if (!HasAnswer && PromptSyntax.EndVerdict.Match(_prose) is { Success: true } verdict)
+        {
+            return DoubtFrom(verdict.Groups["verdict"].Index);
+        }
+
         var last = _sentences.FindLastIndex(sentence => sentence.Asks && !sentence.IsSetOff);
         if (HasAnswer || last < 0 || _sentences.ElementAtOrDefault(last + 1) is not { } next)
         {

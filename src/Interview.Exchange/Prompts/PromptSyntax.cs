@@ -39,6 +39,10 @@ internal static partial class PromptSyntax
         Options)]
     public static partial Regex AnswerLabel { get; }
 
+    /// <summary>Matches "True" or "F" at the end of a statement.</summary>
+    [GeneratedRegex(@"[.!\-–—]\s+(?<verdict>\\?[(\[]?(true|false|t|f)\\?[)\].]?)\s*\z", Options)]
+    public static partial Regex EndVerdict { get; }
+
     [GeneratedRegex(@"[(\[](correct|(correct|right) answer)[)\]]|[✅✔✓]|\s(?-i:ANSWER|Answer): ?[a-i]\b", Options)]
     public static partial Regex CorrectMark { get; }
 

@@ -26,6 +26,7 @@ public sealed class PromisedJsonTests : IDisposable
         "judge counter stuck.py --content .",
         "judge counter unknown.py --content .",
         "import quiz.aiken --to questions/replication",
+        "import quiz.csv --to questions/replication",
         "lint --content .",
     ];
 
@@ -44,6 +45,7 @@ public sealed class PromisedJsonTests : IDisposable
         .Write("refused.py", CodeSamples.Refused)
         .Write("stuck.py", CodeSamples.Stuck)
         .Write("unknown.py", CodeSamples.Unknown)
+        .Write("quiz.csv", "Question,Answer,Owner\nWhy lock?,Races.,Platform team\n")
         .Write("quiz.aiken", "What expires?\nA) A lock\nB) A lease\nANSWER: B\n\nAnd this?\nA) One\n");
 
     public void Dispose() => _folder.Dispose();

@@ -86,7 +86,7 @@ public abstract class QuestionSetTests(Database database)
         var (team, other) = (await TestTeam.Create(database), await TestTeam.Create(database));
         var imports = database.Services.GetRequiredService<ItemImports>();
         var questions = database.Own.NewIds().Take(2)
-            .Select(id => database.Own.Parse(id, $"{id}: A question").Question!).ToList();
+            .Select((id, index) => database.Own.Parse(id, $"{id}: Question {index}").Question!).ToList();
         Assert.Equal(
             TeamOutcome.Succeeded,
             await database.TeamItems.Save(other.Curator, other.Id, questions[1], Learner.Cancel));

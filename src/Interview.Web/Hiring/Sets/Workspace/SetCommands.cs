@@ -15,9 +15,9 @@ internal sealed class SetCommands(
     private readonly AddDraft _adding = new();
     private bool _isCopying;
 
-    public Task Add(AddDialogTab tab)
+    public Task Add(AddDialogTab tab, string action = "Add to")
     {
-        var request = CreateRequest($"Add to {state.Editing.Draft.Title}", Append) with
+        var request = CreateRequest($"{action} {state.Editing.Draft.Title}", Append) with
         {
             GetTime = () => (state.EstimatedMinutes, state.Set.Minutes),
             AddDraw = AddDraw,
