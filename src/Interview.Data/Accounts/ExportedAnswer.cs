@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Interview.Data.Model;
 using Interview.Data.Sessions;
 using Interview.Practice;
@@ -15,6 +16,7 @@ internal sealed class ExportedAnswer
 
     public required Guid? SessionId { get; init; }
 
+    [JsonPropertyName("place")]
     public required int? Place { get; init; }
 
     public required string QuestionId { get; init; }
@@ -30,6 +32,7 @@ internal sealed class ExportedAnswer
     /// <summary>From 0 to 1; null while the exam runs, and for code that the judge hasn't decided.</summary>
     public required double? Score { get; init; }
 
+    [JsonPropertyName("certainty")]
     public required Certainty? Certainty { get; init; }
 
     public required DateTimeOffset At { get; init; }

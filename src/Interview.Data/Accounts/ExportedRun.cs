@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Interview.Data.Model;
 
 namespace Interview.Data.Accounts;
@@ -9,7 +10,7 @@ internal sealed record ExportedRun(
     string Quiz,
     string Title,
     string Mode,
-    bool AsksCertainty,
+    [property: JsonPropertyName("asksCertainty")] bool AsksCertainty,
     DateTimeOffset StartedAt,
     DateTimeOffset? Deadline,
     DateTimeOffset? FinishedAt,

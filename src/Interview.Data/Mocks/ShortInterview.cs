@@ -15,6 +15,7 @@ public sealed record ShortInterview(string Topic, int Number)
     public ImmutableArray<ShortInterviewAnswer> Answers { get; init; } = [];
 
     /// <summary>The drill, once its result has been shown.</summary>
+    [JsonPropertyName("Curveball")]
     public SeenDrill? Curveball { get; init; }
 
     /// <summary>The study day on which it ended.</summary>

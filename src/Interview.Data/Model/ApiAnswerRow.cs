@@ -1,3 +1,5 @@
+using System.ComponentModel.DataAnnotations.Schema;
+
 namespace Interview.Data.Model;
 
 /// <summary>A stored API response that's replayed when its request is retried.</summary>
@@ -9,6 +11,7 @@ internal sealed class ApiAnswerRow
     /// <summary>The hash of a secret known only to the caller.</summary>
     public required string RequestHash { get; init; }
 
+    [Column("organization_id")]
     public required Guid OrganizationId { get; init; }
 
     /// <summary>The response, encrypted with the caller's secret so that a database leak exposes no links.</summary>

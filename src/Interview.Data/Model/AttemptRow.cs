@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations.Schema;
 using Interview.Practice;
 
 namespace Interview.Data.Model;
@@ -16,6 +17,7 @@ internal sealed record AttemptRow
     public required Guid? SessionId { get; init; }
 
     /// <summary>The item's index in the session, or null for a single question.</summary>
+    [Column("place")]
     public required int? Place { get; init; }
 
     public required string QuestionId { get; init; }
@@ -32,6 +34,7 @@ internal sealed record AttemptRow
     /// <summary>The score, from 0 to 1.</summary>
     public required double Score { get; init; }
 
+    [Column("certainty")]
     public required Certainty? Certainty { get; init; }
 
     public required DateTimeOffset At { get; init; }

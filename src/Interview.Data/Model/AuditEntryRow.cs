@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations.Schema;
 using Interview.Data.Teams;
 
 namespace Interview.Data.Model;
@@ -5,6 +6,7 @@ namespace Interview.Data.Model;
 /// <summary>An entry in a team's audit log. It contains no names; see <see cref="TeamTables"/>.</summary>
 internal sealed class AuditEntryRow
 {
+    [Column("organization_id")]
     public required Guid OrganizationId { get; init; }
 
     /// <summary>A time-ordered ID.</summary>
@@ -15,6 +17,7 @@ internal sealed class AuditEntryRow
     /// <summary>The member's id.</summary>
     public required Guid By { get; init; }
 
+    [Column("act")]
     public required TeamAction Act { get; init; }
 
     /// <summary>The ID of the action's target.</summary>

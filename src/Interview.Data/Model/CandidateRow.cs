@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations.Schema;
 using Interview.Data.Emails;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Lines;
@@ -74,9 +75,11 @@ internal sealed record CandidateRow
     public DateTimeOffset? ResultDueAt { get; init; }
 
     /// <summary>The final score last published to external systems, if any.</summary>
+    [Column("told_result")]
     public string? ToldResult { get; init; }
 
     /// <summary>The group that the applicant tracking system was last told, if any.</summary>
+    [Column("told_group")]
     public ScoreGroup? ToldGroup { get; init; }
 
     /// <summary>Whether the candidate answered the demographic questions. Only aggregate counts are stored.</summary>

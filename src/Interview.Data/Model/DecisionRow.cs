@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations.Schema;
 using Interview.Data.Teams.Reports;
 
 namespace Interview.Data.Model;
@@ -19,5 +20,6 @@ internal sealed class DecisionRow
     public required DateTimeOffset At { get; init; }
 
     /// <summary>False until an upgrade step has checked whether it's about an interview.</summary>
+    [Column("is_round_known")]
     public bool IsRoundKnown { get; init; }
 }

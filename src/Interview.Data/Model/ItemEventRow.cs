@@ -1,15 +1,19 @@
+using System.ComponentModel.DataAnnotations.Schema;
 using Interview.Data.Teams.Items;
 
 namespace Interview.Data.Model;
 
 /// <summary>An event in the history of a team's question or question set.</summary>
+[Table("item_events")]
 internal sealed class ItemEventRow
 {
+    [Column("item_id")]
     public required Guid ItemId { get; init; }
 
     /// <summary>A time-ordered ID.</summary>
     public required Guid Id { get; init; }
 
+    [Column("organization_id")]
     public required Guid OrganizationId { get; init; }
 
     public required DateTimeOffset At { get; init; }

@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations.Schema;
 using Interview.Data.Teams;
 
 namespace Interview.Data.Model;
@@ -7,6 +8,7 @@ internal sealed class JoinRuleRow
 {
     public required Guid Id { get; init; }
 
+    [Column("organization_id")]
     public required Guid OrganizationId { get; init; }
 
     /// <summary>The name of the provider in the settings.</summary>

@@ -1,6 +1,9 @@
+using System.ComponentModel.DataAnnotations.Schema;
+
 namespace Interview.Data.Model;
 
 /// <summary>A learner's bookmark, read mark, and note for an item. The row is deleted when all are empty.</summary>
+[Table("kept_items")]
 internal sealed class KeptItemRow
 {
     public required Guid UserId { get; init; }

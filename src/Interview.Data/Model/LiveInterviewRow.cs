@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations.Schema;
 using Interview.Data.Emails;
 using Interview.Data.Teams.Reports;
 
@@ -25,6 +26,7 @@ internal sealed class LiveInterviewRow
     public DateTimeOffset? StartedAt { get; init; }
 
     /// <summary>The position of the question on the candidate's screen, if any.</summary>
+    [Column("shown_place")]
     public int? ShownPlace { get; init; }
 
     public DateTimeOffset? ShownAt { get; init; }

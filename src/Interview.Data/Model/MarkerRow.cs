@@ -1,6 +1,9 @@
+using System.ComponentModel.DataAnnotations.Schema;
+
 namespace Interview.Data.Model;
 
 /// <summary>Overrides whether a member grades an assessment. By default, only reviewers do.</summary>
+[Table("markers")]
 internal sealed record MarkerRow
 {
     public required Guid AssessmentId { get; init; }
@@ -8,5 +11,6 @@ internal sealed record MarkerRow
     /// <summary>The member's id.</summary>
     public required Guid MemberId { get; init; }
 
+    [Column("marks")]
     public required bool Marks { get; init; }
 }

@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations.Schema;
 using Interview.Data.Partners;
 using Interview.Practice.Partners;
 
@@ -15,6 +16,7 @@ internal sealed class MatchRow
     public DateTimeOffset StartsAt { get; set; }
 
     /// <summary>The number of rounds: two if the partners interview each other; otherwise, one.</summary>
+    [Column("rounds")]
     public required int Rounds { get; init; }
 
     /// <summary>The planned duration of each round.</summary>

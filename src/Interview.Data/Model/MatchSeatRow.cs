@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations.Schema;
 using Interview.Data.Partners;
 using Interview.Mocks.Rounds;
 using Interview.Practice.Partners;
@@ -27,6 +28,7 @@ internal sealed class MatchSeatRow
     public string? Mock { get; set; }
 
     /// <summary>The mock interview in which the user is the candidate, or null until the room is opened.</summary>
+    [Column("round_id")]
     public Guid? RoundId { get; set; }
 
     public bool HasAgreed { get; set; }

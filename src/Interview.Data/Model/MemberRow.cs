@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations.Schema;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Messages;
 
@@ -6,6 +7,7 @@ namespace Interview.Data.Model;
 /// <summary>An account that belongs to a team.</summary>
 internal sealed class MemberRow
 {
+    [Column("organization_id")]
     public required Guid OrganizationId { get; init; }
 
     public required Guid UserId { get; init; }
@@ -21,5 +23,6 @@ internal sealed class MemberRow
     public NoticeKinds? Wanted { get; init; }
 
     /// <summary>When the member was last sent a notification email, or null if never.</summary>
+    [Column("told_at")]
     public DateTimeOffset? ToldAt { get; init; }
 }

@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations.Schema;
 using Interview.Data.Teams.Messages;
 
 namespace Interview.Data.Model;
@@ -5,6 +6,7 @@ namespace Interview.Data.Model;
 /// <summary>A pending item for a member's next email digest. It names no candidate and is deleted once sent.</summary>
 internal sealed class NoticeRow
 {
+    [Column("organization_id")]
     public required Guid OrganizationId { get; init; }
 
     /// <summary>The member's id.</summary>

@@ -1,6 +1,9 @@
+using System.ComponentModel.DataAnnotations.Schema;
+
 namespace Interview.Data.Model;
 
 /// <summary>A hiring team.</summary>
+[Table("organizations")]
 internal sealed class OrganizationRow
 {
     public required Guid Id { get; init; }

@@ -1,3 +1,5 @@
+using System.ComponentModel.DataAnnotations.Schema;
+
 namespace Interview.Data.Model;
 
 /// <summary>A question set of a team; assessments use its published versions.</summary>
@@ -5,6 +7,7 @@ internal sealed class QuestionSetRow
 {
     public required Guid Id { get; init; }
 
+    [Column("organization_id")]
     public required Guid OrganizationId { get; init; }
 
     public required string Title { get; init; }

@@ -1,3 +1,5 @@
+using System.ComponentModel.DataAnnotations.Schema;
+
 namespace Interview.Data.Model;
 
 /// <summary>A member's grades for some or all of a candidate's answers.</summary>
@@ -9,6 +11,7 @@ internal sealed class ReviewRow
     public required Guid ReviewerId { get; init; }
 
     /// <summary>The rubric points that the answers met, as JSON.</summary>
+    [Column("marks")]
     public required string Marks { get; init; }
 
     public required string Comment { get; init; }

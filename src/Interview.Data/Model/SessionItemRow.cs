@@ -1,3 +1,5 @@
+using System.ComponentModel.DataAnnotations.Schema;
+
 namespace Interview.Data.Model;
 
 /// <summary>A question in a session, pinned to a content snapshot.</summary>
@@ -6,6 +8,7 @@ internal sealed class SessionItemRow
     public required Guid SessionId { get; init; }
 
     /// <summary>The item's index in the session, from 0.</summary>
+    [Column("place")]
     public required int Place { get; init; }
 
     public required string Section { get; init; }

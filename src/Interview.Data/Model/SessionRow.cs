@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations.Schema;
 using Interview.Data.Sessions;
 using Interview.Practice.Choosing;
 
@@ -16,6 +17,7 @@ internal sealed record SessionRow
 
     public required QuizMode Mode { get; init; }
 
+    [Column("asks_certainty")]
     public required bool AsksCertainty { get; init; }
 
     public required DateTimeOffset StartedAt { get; init; }

@@ -1,6 +1,9 @@
+using System.ComponentModel.DataAnnotations.Schema;
+
 namespace Interview.Data.Model;
 
 /// <summary>A short mock, finished or not.</summary>
+[Table("short_interviews")]
 internal sealed record ShortInterviewRow
 {
     public required Guid Id { get; init; }
@@ -17,6 +20,7 @@ internal sealed record ShortInterviewRow
     public required string Answers { get; init; }
 
     /// <summary>The drill as JSON, or null until its result has been shown.</summary>
+    [Column("curveball")]
     public required string? Curveball { get; init; }
 
     public required DateOnly? FinishedOn { get; init; }

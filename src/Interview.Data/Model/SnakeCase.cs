@@ -1,3 +1,5 @@
+using System.ComponentModel.DataAnnotations.Schema;
+using System.Reflection;
 using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata;
@@ -16,7 +18,9 @@ internal static class SnakeCase
             var nestedProperties = entity.GetComplexProperties().SelectMany(part => part.ComplexType.GetProperties());
             foreach (var property in entity.GetProperties().Concat(nestedProperties))
             {
-                property.SetColumnName(ToSnakeCase(property.Name));
+                // A column keeps its stored name when its property is renamed.
+                var pinned = property.PropertyInfo?.GetCustomAttribute<ColumnAttribute>()?.Name;
+                property.SetColumnName(pinned ?? ToSnakeCase(property.Name));
             }
 
             foreach (var key in entity.GetKeys())

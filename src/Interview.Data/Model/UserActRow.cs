@@ -1,8 +1,10 @@
+using System.ComponentModel.DataAnnotations.Schema;
 using Interview.Data.Accounts;
 
 namespace Interview.Data.Model;
 
 /// <summary>An entry in an account's audit log. It outlives the account and contains only IDs.</summary>
+[Table("user_acts")]
 internal sealed class UserActRow
 {
     /// <summary>A time-ordered ID.</summary>
@@ -16,5 +18,6 @@ internal sealed class UserActRow
     /// <summary>The target account.</summary>
     public required Guid Subject { get; init; }
 
+    [Column("act")]
     public required UserAct Act { get; init; }
 }

@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations.Schema;
 using Interview.Data.Teams.Trackers;
 
 namespace Interview.Data.Model;
@@ -7,6 +8,7 @@ internal sealed class WebhookRow
 {
     public required Guid Id { get; init; }
 
+    [Column("organization_id")]
     public required Guid OrganizationId { get; init; }
 
     public required string Address { get; init; }

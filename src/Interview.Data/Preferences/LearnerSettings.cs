@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations.Schema;
 using System.Diagnostics.CodeAnalysis;
 using Interview.Mocks.Rounds;
 using Interview.Practice.Memory;
@@ -51,6 +52,7 @@ public sealed record LearnerSettings
     public bool IgnoresSingleKeys { get; init; }
 
     /// <summary>Whether sessions ask for the learner's confidence by default.</summary>
+    [Column("asks_certainty")]
     public bool AsksCertainty { get; init; }
 
     /// <summary>The target probability of recall when a review is due, from 0.70 to 0.97.</summary>

@@ -12,7 +12,10 @@ namespace Interview.Data.Sessions;
 /// <param name="Modules">The slugs of the modules to ask about; empty for all.</param>
 /// <param name="Kinds">The names of the kinds to ask; empty for all.</param>
 public sealed record PracticeOptions(
-    Wish Wish, int Length, ImmutableArray<string> Modules, ImmutableArray<string> Kinds)
+    Wish Wish,
+    int Length,
+    [property: JsonPropertyName("Modules")] ImmutableArray<string> Modules,
+    ImmutableArray<string> Kinds)
 {
     /// <summary>The maximum number of questions in a session.</summary>
     public const int MaxQuestions = 100;

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Interview.Data.Bookmarks;
 using Interview.Data.Questions;
 using Interview.Data.Sessions;
@@ -123,5 +124,6 @@ internal sealed record OfflineAnswer(
     /// <summary>Whether the topic's guide was read offline first.</summary>
     public bool HasReadGuide { get; init; }
 
+    [JsonPropertyName("certainty")]
     public Certainty? Certainty { get; init; }
 }
