@@ -87,11 +87,11 @@ internal static class LearnerTables
         new LearnerTable<NoticeRow>(
             "waiting news of teams",
             (db, learner) => db.Notices.Where(row => row.UserId == learner),
-            row => new { row.OrganizationId, row.Kind, row.DueAt }),
+            row => new { OrganizationId = row.TeamId, row.Kind, row.DueAt }),
         new LearnerTable<MemberRow>(
             "teams",
             (db, learner) => db.Members.Where(row => row.UserId == learner),
-            row => new { row.OrganizationId, row.Role, row.JoinedAt }),
+            row => new { OrganizationId = row.TeamId, row.Role, row.JoinedAt }),
         // Rows that are private to the partner, or not yet released, are deleted with the interview.
         new LearnerTable<MockPaperRow>("notes of mock interviews", LearnerMocks.QueryDocuments),
         new LearnerTable<MockVersionRow>(MockVersionsTitle, LearnerMocks.QueryVersions),

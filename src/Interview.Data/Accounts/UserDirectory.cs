@@ -81,14 +81,14 @@ public sealed class UserDirectory(IDbContextFactory<InterviewDb> contexts)
             from candidate in db.Candidates
             where ids.Contains(candidate.Id)
             join assessment in db.Assessments on candidate.AssessmentId equals assessment.Id
-            join team in db.Organizations on assessment.OrganizationId equals team.Id
+            join team in db.Teams on assessment.TeamId equals team.Id
             orderby candidate.Id
             select new CandidateDataHolder(
                 team.Name,
                 assessment.Terms.Title,
                 candidate.Number,
                 assessment.Terms.KeepUntil,
-                db.Members.Where(member => member.OrganizationId == team.Id && member.Role == TeamRole.Owner)
+                db.Members.Where(member => member.TeamId == team.Id && member.Role == TeamRole.Owner)
                     .Join(db.Accounts, member => member.UserId, account => account.Id, (_, account) => account)
                     .ToList());
         return await records.ToListAsync(cancel);

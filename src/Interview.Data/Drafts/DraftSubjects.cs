@@ -33,7 +33,7 @@ internal static partial class DraftSubjects
         switch (kind)
         {
             case "teams":
-                return await db.Members.Where(row => row.OrganizationId == id && row.UserId == user)
+                return await db.Members.Where(row => row.TeamId == id && row.UserId == user)
                     .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Role, row => row.Role)) > 0;
             case "candidates":
                 return await InvitationStore.Lock(db.Candidates.Where(row => row.Id == id)) > 0;

@@ -12,7 +12,7 @@ internal sealed class ApiAnswerRow
     public required string RequestHash { get; init; }
 
     [Column("organization_id")]
-    public required Guid OrganizationId { get; init; }
+    public required Guid TeamId { get; init; }
 
     /// <summary>The response, encrypted with the caller's secret so that a database leak exposes no links.</summary>
     public required byte[] Answer { get; init; }

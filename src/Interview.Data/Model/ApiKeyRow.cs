@@ -9,7 +9,7 @@ internal sealed class ApiKeyRow
     public required Guid Id { get; init; }
 
     [Column("organization_id")]
-    public required Guid OrganizationId { get; init; }
+    public required Guid TeamId { get; init; }
 
     public required string Name { get; init; }
 

@@ -9,7 +9,7 @@ internal sealed record AssessmentRow
     public required Guid Id { get; init; }
 
     [Column("organization_id")]
-    public required Guid OrganizationId { get; init; }
+    public required Guid TeamId { get; init; }
 
     public required Guid SetId { get; init; }
 

@@ -7,7 +7,7 @@ namespace Interview.Data.Model;
 internal sealed class AuditEntryRow
 {
     [Column("organization_id")]
-    public required Guid OrganizationId { get; init; }
+    public required Guid TeamId { get; init; }
 
     /// <summary>A time-ordered ID.</summary>
     public required Guid Id { get; init; }

@@ -10,23 +10,23 @@ internal static class IntegrationTables
         model.Entity<ApiKeyRow>(keys =>
         {
             keys.Property(key => key.Scopes).HasConversion<string>();
-            keys.HasOne<OrganizationRow>().WithMany().HasForeignKey(key => key.OrganizationId)
+            keys.HasOne<TeamRow>().WithMany().HasForeignKey(key => key.TeamId)
                 .OnDelete(DeleteBehavior.Cascade);
-            keys.HasIndex(key => key.OrganizationId);
+            keys.HasIndex(key => key.TeamId);
             keys.HasIndex(key => key.KeyHash).IsUnique();
         });
         model.Entity<ApiAnswerRow>(answers =>
         {
             answers.HasKey(answer => new { answer.By, answer.RequestHash });
-            answers.HasOne<OrganizationRow>().WithMany().HasForeignKey(answer => answer.OrganizationId)
+            answers.HasOne<TeamRow>().WithMany().HasForeignKey(answer => answer.TeamId)
                 .OnDelete(DeleteBehavior.Cascade);
         });
         model.Entity<WebhookRow>(webhooks =>
         {
             webhooks.Property(webhook => webhook.Tracker).HasConversion<string>();
-            webhooks.HasOne<OrganizationRow>().WithMany().HasForeignKey(webhook => webhook.OrganizationId)
+            webhooks.HasOne<TeamRow>().WithMany().HasForeignKey(webhook => webhook.TeamId)
                 .OnDelete(DeleteBehavior.Cascade);
-            webhooks.HasIndex(webhook => webhook.OrganizationId);
+            webhooks.HasIndex(webhook => webhook.TeamId);
         });
         model.Entity<DeliveryRow>(deliveries =>
         {

@@ -46,7 +46,7 @@ public abstract class InterviewDb(DbContextOptions options) : DbContext(options)
 
     internal DbSet<UserActRow> UserActs => Set<UserActRow>();
 
-    internal DbSet<OrganizationRow> Organizations => Set<OrganizationRow>();
+    internal DbSet<TeamRow> Teams => Set<TeamRow>();
 
     internal DbSet<MemberRow> Members => Set<MemberRow>();
 

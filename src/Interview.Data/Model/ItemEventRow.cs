@@ -14,7 +14,7 @@ internal sealed class ItemEventRow
     public required Guid Id { get; init; }
 
     [Column("organization_id")]
-    public required Guid OrganizationId { get; init; }
+    public required Guid TeamId { get; init; }
 
     public required DateTimeOffset At { get; init; }
 

@@ -9,7 +9,7 @@ internal sealed class JoinRuleRow
     public required Guid Id { get; init; }
 
     [Column("organization_id")]
-    public required Guid OrganizationId { get; init; }
+    public required Guid TeamId { get; init; }
 
     /// <summary>The name of the provider in the settings.</summary>
     public required string Provider { get; init; }

@@ -9,7 +9,7 @@ internal sealed class MemberInvitationRow
     public required Guid Id { get; init; }
 
     [Column("organization_id")]
-    public required Guid OrganizationId { get; init; }
+    public required Guid TeamId { get; init; }
 
     /// <summary>The link's key, hashed so that a database leak exposes no working links.</summary>
     public required string KeyHash { get; init; }

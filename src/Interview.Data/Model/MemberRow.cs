@@ -8,7 +8,7 @@ namespace Interview.Data.Model;
 internal sealed class MemberRow
 {
     [Column("organization_id")]
-    public required Guid OrganizationId { get; init; }
+    public required Guid TeamId { get; init; }
 
     public required Guid UserId { get; init; }
 

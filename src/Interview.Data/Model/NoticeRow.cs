@@ -7,7 +7,7 @@ namespace Interview.Data.Model;
 internal sealed class NoticeRow
 {
     [Column("organization_id")]
-    public required Guid OrganizationId { get; init; }
+    public required Guid TeamId { get; init; }
 
     /// <summary>The member's id.</summary>
     public required Guid UserId { get; init; }

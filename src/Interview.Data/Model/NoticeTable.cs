@@ -7,8 +7,8 @@ internal static class NoticeTable
 {
     public static void Configure(ModelBuilder model) => model.Entity<NoticeRow>(notices =>
     {
-        notices.HasKey(notice => new { notice.OrganizationId, notice.UserId, notice.Id });
-        notices.HasOne<MemberRow>().WithMany().HasForeignKey(notice => new { notice.OrganizationId, notice.UserId })
+        notices.HasKey(notice => new { notice.TeamId, notice.UserId, notice.Id });
+        notices.HasOne<MemberRow>().WithMany().HasForeignKey(notice => new { notice.TeamId, notice.UserId })
             .OnDelete(DeleteBehavior.Cascade);
         notices.HasIndex(notice => notice.DueAt);
     });

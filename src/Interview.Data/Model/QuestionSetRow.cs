@@ -8,7 +8,7 @@ internal sealed class QuestionSetRow
     public required Guid Id { get; init; }
 
     [Column("organization_id")]
-    public required Guid OrganizationId { get; init; }
+    public required Guid TeamId { get; init; }
 
     public required string Title { get; init; }
 

@@ -26,9 +26,9 @@ internal static class TeamTables
     {
         model.Entity<MemberRow>(members =>
         {
-            members.HasKey(member => new { member.OrganizationId, member.UserId });
+            members.HasKey(member => new { member.TeamId, member.UserId });
             members.Property(member => member.Role).HasConversion<string>();
-            members.HasOne<OrganizationRow>().WithMany().HasForeignKey(member => member.OrganizationId)
+            members.HasOne<TeamRow>().WithMany().HasForeignKey(member => member.TeamId)
                 .OnDelete(DeleteBehavior.Cascade);
             members.HasOne<UserRow>().WithMany().HasForeignKey(member => member.UserId)
                 .OnDelete(DeleteBehavior.Restrict);
@@ -37,24 +37,24 @@ internal static class TeamTables
         model.Entity<MemberInvitationRow>(invitations =>
         {
             invitations.Property(invitation => invitation.Role).HasConversion<string>();
-            invitations.HasOne<OrganizationRow>().WithMany().HasForeignKey(invitation => invitation.OrganizationId)
+            invitations.HasOne<TeamRow>().WithMany().HasForeignKey(invitation => invitation.TeamId)
                 .OnDelete(DeleteBehavior.Cascade);
-            invitations.HasIndex(invitation => invitation.OrganizationId);
+            invitations.HasIndex(invitation => invitation.TeamId);
             invitations.HasIndex(invitation => invitation.KeyHash).IsUnique();
         });
         model.Entity<JoinRuleRow>(rules =>
         {
             rules.Property(rule => rule.Role).HasConversion<string>();
-            rules.HasOne<OrganizationRow>().WithMany().HasForeignKey(rule => rule.OrganizationId)
+            rules.HasOne<TeamRow>().WithMany().HasForeignKey(rule => rule.TeamId)
                 .OnDelete(DeleteBehavior.Cascade);
-            rules.HasIndex(rule => new { rule.OrganizationId, rule.Provider, rule.Domain }).IsUnique();
+            rules.HasIndex(rule => new { rule.TeamId, rule.Provider, rule.Domain }).IsUnique();
             rules.HasIndex(rule => new { rule.Provider, rule.Domain });
         });
         model.Entity<AuditEntryRow>(entries =>
         {
-            entries.HasKey(entry => new { entry.OrganizationId, entry.Id });
+            entries.HasKey(entry => new { entry.TeamId, entry.Id });
             entries.Property(entry => entry.Act).HasConversion<string>();
-            entries.HasOne<OrganizationRow>().WithMany().HasForeignKey(entry => entry.OrganizationId)
+            entries.HasOne<TeamRow>().WithMany().HasForeignKey(entry => entry.TeamId)
                 .OnDelete(DeleteBehavior.Cascade);
         });
     }
@@ -65,14 +65,14 @@ internal static class TeamTables
         {
             events.HasKey(row => new { row.ItemId, row.Id });
             events.Property(row => row.Step).HasConversion<string>();
-            events.HasOne<OrganizationRow>().WithMany().HasForeignKey(row => row.OrganizationId)
+            events.HasOne<TeamRow>().WithMany().HasForeignKey(row => row.TeamId)
                 .OnDelete(DeleteBehavior.Cascade);
         });
         model.Entity<QuestionSetRow>(sets =>
         {
-            sets.HasOne<OrganizationRow>().WithMany().HasForeignKey(set => set.OrganizationId)
+            sets.HasOne<TeamRow>().WithMany().HasForeignKey(set => set.TeamId)
                 .OnDelete(DeleteBehavior.Cascade);
-            sets.HasIndex(set => new { set.OrganizationId, set.Id });
+            sets.HasIndex(set => new { set.TeamId, set.Id });
         });
         model.Entity<SetVersionRow>(versions =>
         {
@@ -89,12 +89,12 @@ internal static class TeamTables
             var terms = assessments.ComplexProperty(assessment => assessment.Terms);
             terms.Property(value => value.Shows).HasConversion<string>();
             terms.Property(value => value.Help).HasConversion<string>();
-            assessments.HasOne<OrganizationRow>().WithMany().HasForeignKey(assessment => assessment.OrganizationId)
+            assessments.HasOne<TeamRow>().WithMany().HasForeignKey(assessment => assessment.TeamId)
                 .OnDelete(DeleteBehavior.Cascade);
             assessments.HasOne<SetVersionRow>().WithMany()
                 .HasForeignKey(assessment => new { assessment.SetId, assessment.Version })
                 .OnDelete(DeleteBehavior.Restrict);
-            assessments.HasIndex(assessment => new { assessment.OrganizationId, assessment.Id });
+            assessments.HasIndex(assessment => new { assessment.TeamId, assessment.Id });
             assessments.HasIndex(assessment => assessment.OpenKeyHash).IsUnique();
         });
         model.Entity<CorrectionRow>(corrections =>

@@ -38,7 +38,7 @@ internal sealed class PartnerUserReader(InterviewDb db, PartnerOptions options, 
         var ids = rows.ConvertAll(row => row.UserId);
         var accounts = await db.Accounts.Where(row => ids.Contains(row.Id)).ToDictionaryAsync(row => row.Id);
         var memberships = await db.Members.Where(row => ids.Contains(row.UserId)).ToListAsync();
-        var teams = memberships.ToLookup(row => row.UserId, row => row.OrganizationId);
+        var teams = memberships.ToLookup(row => row.UserId, row => row.TeamId);
         var allTeams = teams.SelectMany(userTeams => userTeams).Distinct().ToList();
         var applications = await LoadApplications(allTeams, [.. accounts.Values]);
         var matchIds = db.MatchSeats.Where(seat => ids.Contains(seat.UserId)).Select(seat => seat.MatchId);
@@ -59,7 +59,7 @@ internal sealed class PartnerUserReader(InterviewDb db, PartnerOptions options, 
     public async Task<PartnerAccess> GetAccessWithoutProfile(Guid user)
     {
         var account = await db.Accounts.SingleOrDefaultAsync(row => row.Id == user);
-        var teams = await db.Members.Where(row => row.UserId == user).Select(row => row.OrganizationId).ToListAsync();
+        var teams = await db.Members.Where(row => row.UserId == user).Select(row => row.TeamId).ToListAsync();
         var access = PartnerPools.GetForAccount(options.Scope, account, teams).Access;
         return access == PartnerAccess.Open ? PartnerAccess.NoProfile : access;
     }
@@ -84,11 +84,11 @@ internal sealed class PartnerUserReader(InterviewDb db, PartnerOptions options, 
         var canFilter = emails.TrueForAll(email => Ascii.IsValid(email));
         var candidates = await (
             from assessment in db.Assessments
-            where teams.Contains(assessment.OrganizationId)
+            where teams.Contains(assessment.TeamId)
             join candidate in db.Candidates on assessment.Id equals candidate.AssessmentId
             where !candidate.IsColleague
             where !canFilter || ids.Contains(candidate.BrowserId) || emails.Contains(candidate.Email!.ToUpper())
-            select new { Team = assessment.OrganizationId, candidate.BrowserId, candidate.Email }).ToListAsync();
+            select new { Team = assessment.TeamId, candidate.BrowserId, candidate.Email }).ToListAsync();
         var applications = new List<(Guid User, Guid Team)>();
         foreach (var invitation in candidates)
         {

@@ -50,7 +50,7 @@ public sealed class TeamAuthorizer(
         InterviewDb db, Guid user, Guid teamId, TeamRight right, CancellationToken cancel)
     {
         var member = await db.Members
-            .SingleOrDefaultAsync(row => row.OrganizationId == teamId && row.UserId == user, cancel);
+            .SingleOrDefaultAsync(row => row.TeamId == teamId && row.UserId == user, cancel);
 
         // For an API client, "user" is the ID of its key.
         var role = member?.Role ?? await FindKeyRole(db, user, teamId, right, cancel);
@@ -70,7 +70,7 @@ public sealed class TeamAuthorizer(
     {
         // A revoked key keeps its row, but has no hash.
         var scopes = await db.ApiKeys
-            .Where(row => row.Id == key && row.OrganizationId == teamId && row.KeyHash != null)
+            .Where(row => row.Id == key && row.TeamId == teamId && row.KeyHash != null)
             .Select(row => (ApiScopes?)row.Scopes)
             .SingleOrDefaultAsync(cancel);
         return scopes?.RoleFor(right);

@@ -48,7 +48,7 @@ internal sealed record TeamContext(InterviewDb Db, Guid User, Guid TeamId, TeamR
     public void AddAuditEntry(TeamAction act, Guid subject, AuditDetails details) =>
         Db.AuditEntries.Add(new AuditEntryRow
         {
-            OrganizationId = TeamId,
+            TeamId = TeamId,
             Id = CreateEntryId(),
             At = Now,
             By = User,
@@ -64,7 +64,7 @@ internal sealed record TeamContext(InterviewDb Db, Guid User, Guid TeamId, TeamR
         });
 
     /// <summary>Locks the team, blocking membership changes until the transaction ends.</summary>
-    internal static Task Lock(InterviewDb db, Guid teamId) => db.Organizations
+    internal static Task Lock(InterviewDb db, Guid teamId) => db.Teams
         .Where(row => row.Id == teamId)
         .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Name, row => row.Name));
 

@@ -15,7 +15,7 @@ internal static class TeamQueries
     public static IQueryable<AssessmentRow> QueryAllAssessments(this TeamContext work)
     {
         var teamId = work.TeamId;
-        var own = work.Db.Assessments.Where(row => row.OrganizationId == teamId);
+        var own = work.Db.Assessments.Where(row => row.TeamId == teamId);
         return work.VisibleAssessments is { } visible ? own.Where(row => visible.Contains(row.Id)) : own;
     }
 
@@ -28,7 +28,7 @@ internal static class TeamQueries
     {
         var teamId = work.TeamId;
         var seesAll = work.VisibleAssessments is null;
-        return work.Db.QuestionSets.Where(row => seesAll && row.OrganizationId == teamId);
+        return work.Db.QuestionSets.Where(row => seesAll && row.TeamId == teamId);
     }
 
     /// <summary>Queries one candidate.</summary>
@@ -43,7 +43,7 @@ internal static class TeamQueries
     public static IQueryable<CandidateRow> QueryTeamCandidates(this TeamContext work)
     {
         var teamId = work.TeamId;
-        var own = work.Db.Assessments.Where(row => row.OrganizationId == teamId).Select(row => row.Id);
+        var own = work.Db.Assessments.Where(row => row.TeamId == teamId).Select(row => row.Id);
         return work.Db.Candidates.Where(row => own.Contains(row.AssessmentId));
     }
 

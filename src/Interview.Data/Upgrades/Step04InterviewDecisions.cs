@@ -29,7 +29,7 @@ internal sealed class Step04InterviewDecisions : IUpgradeStep
             join record in db.Candidates on decision.CandidateId equals record.Id
             join assessment in db.Assessments on record.AssessmentId equals assessment.Id
             orderby decision.Id
-            select new Stored(decision, record, assessment.OrganizationId, assessment.IsInterviewOnly))
+            select new Stored(decision, record, assessment.TeamId, assessment.IsInterviewOnly))
             .ToListAsync(cancel);
         foreach (var team in pending.GroupBy(stored => stored.Team))
         {
@@ -55,7 +55,7 @@ internal sealed class Step04InterviewDecisions : IUpgradeStep
     {
         var interviews = await LoadInterviewsByRecord(work);
         var indirectTimes = await work.Db.AuditEntries
-            .Where(entry => entry.OrganizationId == work.TeamId && IndirectActions.Contains(entry.Act))
+            .Where(entry => entry.TeamId == work.TeamId && IndirectActions.Contains(entry.Act))
             .Select(entry => entry.At)
             .ToHashSetAsync();
         foreach (var stored in decisions.Where(stored => !indirectTimes.Contains(stored.Entry.At)))

@@ -14,7 +14,7 @@ internal sealed class Step06TrackerDecisions(TimeProvider time, ILogger<Step06Tr
     public async Task Run(InterviewDb db, CancellationToken cancel)
     {
         var teams = await db.Webhooks.Where(row => row.Tracker != null)
-            .Select(row => row.OrganizationId).Distinct().ToListAsync(cancel);
+            .Select(row => row.TeamId).Distinct().ToListAsync(cancel);
         foreach (var team in teams)
         {
             var work = new TeamContext(db, Guid.Empty, team, TeamRole.Owner, time.GetNow());

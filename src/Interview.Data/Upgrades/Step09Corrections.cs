@@ -19,11 +19,11 @@ internal sealed class Step09Corrections(QuestionSnapshots snapshots, ILogger<Ste
     {
         var tests = await db.Assessments
             .Where(row => row.VersionMap != null || db.Corrections.Any(correction => correction.AssessmentId == row.Id))
-            .Select(row => new { row.Id, row.OrganizationId })
+            .Select(row => new { row.Id, row.TeamId })
             .ToListAsync(cancel);
         foreach (var test in tests)
         {
-            var work = new TeamContext(db, Guid.Empty, test.OrganizationId, TeamRole.Owner, Now: default);
+            var work = new TeamContext(db, Guid.Empty, test.TeamId, TeamRole.Owner, Now: default);
             await Conversion.Run(db, log, test.Id, () => Convert(work, test.Id, cancel), cancel);
         }
     }

@@ -117,7 +117,7 @@ internal sealed class FilledTables(Database database)
         await using var db = database.Context();
         db.Notices.Add(new()
         {
-            OrganizationId = team,
+            TeamId = team,
             UserId = learner,
             Id = Guid.NewGuid(),
             Kind = NoticeKinds.ApprovalDue,

@@ -20,7 +20,7 @@ public sealed class RewordedKeyTests
         await using var db = database.Context();
         var candidate = await db.Candidates.SingleAsync(row => row.Name == "Di", Cancel);
         var owner = await db.Members.SingleAsync(row => row.Role == TeamRole.Owner, Cancel);
-        var (user, team, test) = (owner.UserId, owner.OrganizationId, candidate.AssessmentId);
+        var (user, team, test) = (owner.UserId, owner.TeamId, candidate.AssessmentId);
         var report = await FindReport();
         Assert.Equal((0, 1), (await FindScore(), report.Misscored));
 

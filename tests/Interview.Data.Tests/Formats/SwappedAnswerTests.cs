@@ -28,7 +28,7 @@ public abstract class SwappedAnswerTests
         var owner = await db.Members.SingleAsync(row => row.Role == TeamRole.Owner, Cancel);
 
         var report = await database.Services.GetRequiredService<AssessmentReports>()
-            .GetReport(owner.UserId, owner.OrganizationId, candidate.Id, Cancel);
+            .GetReport(owner.UserId, owner.TeamId, candidate.Id, Cancel);
 
         var item = Assert.Single(report!.Items);
         Assert.Equal((answer, score), (item.Question.Describe(item.Response!).Plain, item.Score));
@@ -52,7 +52,7 @@ public abstract class SwappedAnswerTests
 
         var owner = await db.Members.SingleAsync(row => row.Role == TeamRole.Owner, Cancel);
         var history = await database.Services.GetRequiredService<CandidateDecisions>()
-            .ListForCandidate(owner.UserId, repair.OrganizationId, swapped[0].Id, Cancel);
+            .ListForCandidate(owner.UserId, repair.TeamId, swapped[0].Id, Cancel);
         Assert.Equal([true, false], history!.Select(entry => entry.IsAutomatic));
     }
 

@@ -137,7 +137,7 @@ public abstract partial class RestoreTests
         var result = await Restore(backup);
 
         await using var db = database.Context();
-        Assert.False(await db.Organizations.AnyAsync(Cancel) || await db.Candidates.AnyAsync(Cancel));
+        Assert.False(await db.Teams.AnyAsync(Cancel) || await db.Candidates.AnyAsync(Cancel));
         Assert.Empty(result.Warnings);
     }
 

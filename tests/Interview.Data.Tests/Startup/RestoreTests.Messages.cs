@@ -354,9 +354,9 @@ public abstract partial class RestoreTests
         Assert.Contains("Webhook and tracker events: ", $"{result}", StringComparison.Ordinal);
         await using var db = database.Context();
         var owner = db.Members.Single(member => member.Role == TeamRole.Owner);
-        var deliveries = await database.Webhooks.ListDeliveries(owner.UserId, owner.OrganizationId, Cancel);
+        var deliveries = await database.Webhooks.ListDeliveries(owner.UserId, owner.TeamId, Cancel);
         var held = deliveries!.Single(delivery => delivery is { Address: "Greenhouse", Event: "result.final" });
-        await database.Webhooks.SendAgain(owner.UserId, owner.OrganizationId, held.Id, Cancel);
+        await database.Webhooks.SendAgain(owner.UserId, owner.TeamId, held.Id, Cancel);
         Assert.Equal(["tracker"], await DeliverEvents());
     }
 
@@ -413,7 +413,7 @@ public abstract partial class RestoreTests
         var owner = await db.Members.SingleAsync(member => member.Role == TeamRole.Owner, Cancel);
         var assessment = await db.Assessments.SingleAsync(Cancel);
         var outcome = await database.Services.GetRequiredService<TypedPassingScores>()
-            .Save(owner.UserId, owner.OrganizationId, assessment.Id, points, Cancel);
+            .Save(owner.UserId, owner.TeamId, assessment.Id, points, Cancel);
         Assert.Equal(TeamOutcome.Succeeded, outcome);
     }
 

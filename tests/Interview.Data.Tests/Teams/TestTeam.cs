@@ -86,11 +86,11 @@ internal sealed class TestTeam
 
         // Use a legacy viewer, who sees all assessments.
         await using var db = database.Context();
-        await db.Members.Where(row => row.OrganizationId == id)
+        await db.Members.Where(row => row.TeamId == id)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Assessments, (string?)null), Learner.Cancel);
 
         // Like a legacy team, this one requires approval for questions but not for sets.
-        await db.Organizations.Where(row => row.Id == id)
+        await db.Teams.Where(row => row.Id == id)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.SkipsQuestionApproval, false), Learner.Cancel);
         return new TestTeam(database, id, members);
     }

@@ -28,7 +28,7 @@ internal sealed class LossRecorder(Dictionary<Guid, TeamSnapshot> oldTeams, Time
         var isEarlierRelease = !await db.HasDataFormat(LossActionsDataFormat);
         foreach (var loss in withdrawals)
         {
-            var context = new TeamContext(db, Guid.Empty, loss.OrganizationId, TeamRole.Owner, now);
+            var context = new TeamContext(db, Guid.Empty, loss.TeamId, TeamRole.Owner, now);
             await InvitationStore.Apply(context, loss.Subject, invitation => invitation.Replay(loss, linkHash: null));
             if (isEarlierRelease)
             {
@@ -76,7 +76,7 @@ internal sealed class LossRecorder(Dictionary<Guid, TeamSnapshot> oldTeams, Time
 
     private AuditEntryRow CreateRestoreEntry(Guid teamId) => new()
     {
-        OrganizationId = teamId,
+        TeamId = teamId,
         Id = Guid.CreateVersion7(time.GetNow()),
         At = time.GetNow(),
         By = Guid.Empty,

@@ -30,7 +30,7 @@ internal sealed class TeamLosses(TeamSnapshot old, TeamSnapshot restored, DateTi
             TeamAction.LostAnswers => "the latest answers of",
             _ => $"{loss.Detail.Split(':')[0]} for",
         };
-        return $"{what} {subject} in team {loss.OrganizationId}";
+        return $"{what} {subject} in team {loss.TeamId}";
     }
 
     /// <summary>
@@ -54,7 +54,7 @@ internal sealed class TeamLosses(TeamSnapshot old, TeamSnapshot restored, DateTi
     /// <summary>Keeps the ID, so a later restore finds the original. Drops the reason, which may hold a name.</summary>
     private static AuditEntryRow Copy(AuditEntryRow entry, TeamAction act, string detail) => new()
     {
-        OrganizationId = entry.OrganizationId,
+        TeamId = entry.TeamId,
         Id = entry.Id,
         At = entry.At,
         By = entry.By,
@@ -80,7 +80,7 @@ internal sealed class TeamLosses(TeamSnapshot old, TeamSnapshot restored, DateTi
             where loss is not null && !deleted.Overlaps([candidate.Id, candidate.AssessmentId])
             select new AuditEntryRow
             {
-                OrganizationId = candidate.TeamId,
+                TeamId = candidate.TeamId,
                 Id = Guid.CreateVersion7(now),
                 At = now,
                 By = Guid.Empty,

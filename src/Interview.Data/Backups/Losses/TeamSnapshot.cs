@@ -15,7 +15,7 @@ internal sealed record TeamSnapshot(Dictionary<Guid, CandidateProgress> Candidat
             from row in db.Candidates
             join assessment in db.Assessments on row.AssessmentId equals assessment.Id
             orderby assessment.Id, row.Number
-            select new CandidateProgress(row.Id, assessment.OrganizationId, assessment.Id, row.Number)
+            select new CandidateProgress(row.Id, assessment.TeamId, assessment.Id, row.Number)
             {
                 HasLink = row.KeyHash != null,
                 HasStarted = row.SessionId != null,
@@ -24,8 +24,8 @@ internal sealed record TeamSnapshot(Dictionary<Guid, CandidateProgress> Candidat
                     .Max(answer => (DateTimeOffset?)answer.At),
             };
         var candidates = (await progress.ToListAsync()).ToLookup(candidate => candidate.TeamId);
-        var logs = (await db.AuditEntries.OrderBy(row => row.Id).ToListAsync()).ToLookup(row => row.OrganizationId);
-        return await db.Organizations.Select(team => team.Id).ToDictionaryAsync(
+        var logs = (await db.AuditEntries.OrderBy(row => row.Id).ToListAsync()).ToLookup(row => row.TeamId);
+        return await db.Teams.Select(team => team.Id).ToDictionaryAsync(
             id => id, id => new TeamSnapshot(candidates[id].ToDictionary(candidate => candidate.Id), [.. logs[id]]));
     }
 }

@@ -67,8 +67,8 @@ internal static class DeletedRows
         // A team may have passed to a member whose account is newer than the backup.
         var teamsWithoutOthers = await db.Members
             .Where(member => member.UserId == user)
-            .Select(member => member.OrganizationId)
-            .Where(team => !db.Members.Any(other => other.OrganizationId == team && other.UserId != user))
+            .Select(member => member.TeamId)
+            .Where(team => !db.Members.Any(other => other.TeamId == team && other.UserId != user))
             .ToListAsync();
         if (survivingTeams.Overlaps(teamsWithoutOthers))
         {
@@ -113,13 +113,13 @@ internal static class DeletedRows
 
     private static async Task<bool> DeleteTeam(InterviewDb db, Guid team)
     {
-        if (!await db.Organizations.AnyAsync(row => row.Id == team))
+        if (!await db.Teams.AnyAsync(row => row.Id == team))
         {
             return false;
         }
 
         // The entries about members who left went with the team's audit log.
-        var members = await db.Members.Where(row => row.OrganizationId == team).Select(row => row.UserId).ToListAsync();
+        var members = await db.Members.Where(row => row.TeamId == team).Select(row => row.UserId).ToListAsync();
         foreach (var member in members)
         {
             await TeamOffboarding.TryLeave(db, team, member);

@@ -28,7 +28,7 @@ internal sealed class DeletionReplay(List<DeletionRow> log, HashSet<Guid> surviv
         log.AddRange([.. audited.ExceptBy(log.Select(GetKey), GetKey)]);
         log.AddRange(await ListForFormerIds(old, log));
 
-        var teams = await old.Organizations.Select(team => team.Id).ToHashSetAsync();
+        var teams = await old.Teams.Select(team => team.Id).ToHashSetAsync();
         return new DeletionReplay([.. log.OrderBy(deletion => deletion.At)], teams);
     }
 

@@ -21,7 +21,7 @@ internal static class MergeRevocations
         var revocations = new List<Revocation>();
         var logs = log.ToLookup(entry => entry.Subject);
         var accounts = await old.Accounts.ToDictionaryAsync(account => account.Id);
-        var members = await old.Members.ToDictionaryAsync(member => (member.OrganizationId, member.UserId));
+        var members = await old.Members.ToDictionaryAsync(member => (member.TeamId, member.UserId));
         var teamLogs = (await old.AuditEntries.Where(entry => MembershipActions.Contains(entry.Act)).ToListAsync())
             .OrderByDescending(entry => entry.At)
             .ToLookup(entry => entry.Subject);
@@ -29,9 +29,9 @@ internal static class MergeRevocations
         {
             var formerId = merge.By!.Value;
             var kept = accounts.GetValueOrDefault(merge.Subject);
-            foreach (var entry in teamLogs[merge.Subject].DistinctBy(entry => entry.OrganizationId))
+            foreach (var entry in teamLogs[merge.Subject].DistinctBy(entry => entry.TeamId))
             {
-                var membership = members.GetValueOrDefault((entry.OrganizationId, merge.Subject));
+                var membership = members.GetValueOrDefault((entry.TeamId, merge.Subject));
                 revocations.Add(LimitMembership(formerId, entry, membership));
             }
 
@@ -84,10 +84,10 @@ internal static class MergeRevocations
 
     /// <summary>Limits a user's team access to the merged account's most recent access.</summary>
     private static Revocation LimitMembership(Guid formerId, AuditEntryRow entry, MemberRow? latest) =>
-        new($"{entry.Act} for {formerId} in team {entry.OrganizationId}", async db =>
+        new($"{entry.Act} for {formerId} in team {entry.TeamId}", async db =>
         {
-            var team = entry.OrganizationId;
-            var member = db.Members.Where(row => row.OrganizationId == team && row.UserId == formerId);
+            var team = entry.TeamId;
+            var member = db.Members.Where(row => row.TeamId == team && row.UserId == formerId);
             var restored = await member.SingleOrDefaultAsync();
             if (restored is null || HasLowerRole(restored, latest))
             {
@@ -104,7 +104,7 @@ internal static class MergeRevocations
                 await member.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Assessments, latest.Assessments));
             }
 
-            if (!await db.Members.AnyAsync(row => row.OrganizationId == team && row.Role == TeamRole.Owner))
+            if (!await db.Members.AnyAsync(row => row.TeamId == team && row.Role == TeamRole.Owner))
             {
                 throw new InvalidOperationException("In the backup, they're the team's only owner.");
             }

@@ -38,7 +38,7 @@ internal sealed class TeamRevocations(
 
     public static async Task<List<Revocation>> Read(InterviewDb old)
     {
-        var oldMembers = await old.Members.ToDictionaryAsync(member => (member.OrganizationId, member.UserId));
+        var oldMembers = await old.Members.ToDictionaryAsync(member => (member.TeamId, member.UserId));
         var oldLinkHashes = await old.Candidates.Select(row => new { row.Id, Hash = row.KeyHash })
             .Concat(old.Assessments.Select(row => new { row.Id, Hash = row.OpenKeyHash }))
             .ToDictionaryAsync(link => link.Id, link => link.Hash);
@@ -52,7 +52,7 @@ internal sealed class TeamRevocations(
             .. entries.OrderByDescending(entry => teams.FindMember(entry)?.Role == TeamRole.Owner)
                 .ThenBy(entry => entry.At)
                 .Select(entry => new Revocation(
-                    $"{entry.Act} for {entry.Subject} in team {entry.OrganizationId}", db => teams.Apply(db, entry))),
+                    $"{entry.Act} for {entry.Subject} in team {entry.TeamId}", db => teams.Apply(db, entry))),
         ];
     }
 
@@ -92,13 +92,13 @@ internal sealed class TeamRevocations(
     }
 
     private MemberRow? FindMember(AuditEntryRow entry) =>
-        members.GetValueOrDefault((entry.OrganizationId, entry.Subject));
+        members.GetValueOrDefault((entry.TeamId, entry.Subject));
 
     private async Task<bool> Apply(InterviewDb db, AuditEntryRow entry)
     {
-        var team = entry.OrganizationId;
-        var isInBackup = await db.AuditEntries.AnyAsync(row => row.OrganizationId == team && row.Id == entry.Id);
-        if (isInBackup || !await db.Organizations.AnyAsync(row => row.Id == team))
+        var team = entry.TeamId;
+        var isInBackup = await db.AuditEntries.AnyAsync(row => row.TeamId == team && row.Id == entry.Id);
+        if (isInBackup || !await db.Teams.AnyAsync(row => row.Id == team))
         {
             return false;
         }
@@ -146,7 +146,7 @@ internal sealed class TeamRevocations(
     /// <summary>Otherwise, the candidate's next link or decision would go to someone else.</summary>
     private static Task CorrectAddress(InterviewDb db, AuditEntryRow entry, Address address)
     {
-        var work = new TeamContext(db, entry.Subject, entry.OrganizationId, TeamRole.Viewer, entry.At);
+        var work = new TeamContext(db, entry.Subject, entry.TeamId, TeamRole.Viewer, entry.At);
         var candidate = db.Candidates.Where(row => row.Id == entry.Subject);
         return CorrectedAddresses.Apply(
             work, [entry.Subject], () => InvitationStore.SetEmail(candidate, address.Email, address.IsShared));
@@ -169,12 +169,12 @@ internal sealed class TeamRevocations(
     /// <summary>Restores a user's most recent membership, or removes the user if they had none.</summary>
     private async Task UpdateMember(InterviewDb db, AuditEntryRow entry)
     {
-        var team = entry.OrganizationId;
-        var teamMembers = db.Members.Where(row => row.OrganizationId == team);
+        var team = entry.TeamId;
+        var teamMembers = db.Members.Where(row => row.TeamId == team);
         if (entry.Act == TeamAction.Joined)
         {
             // The entry doesn't say which invitation was used up, so none may work again.
-            await db.MemberInvitations.Where(row => row.OrganizationId == team).ExecuteDeleteAsync();
+            await db.MemberInvitations.Where(row => row.TeamId == team).ExecuteDeleteAsync();
         }
 
         var latest = FindMember(entry);

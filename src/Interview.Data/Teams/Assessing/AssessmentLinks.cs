@@ -33,7 +33,7 @@ public sealed class AssessmentLinks(
         var sessionId = candidate?.SessionId;
         await heartbeat.ConfirmDeadline(sessionId, cancel);
         var session = await db.Sessions.SingleOrDefaultAsync(row => row.Id == sessionId, cancel);
-        var team = await db.Organizations.SingleAsync(row => row.Id == assessment.OrganizationId, cancel);
+        var team = await db.Teams.SingleAsync(row => row.Id == assessment.TeamId, cancel);
         var set = await TeamQueries.LoadSet(db, assessment, cancel);
         var deadline = candidate is null ? assessment.Terms.ComputeDeadline(now) : candidate.Deadline;
         return new AssessmentOffer(

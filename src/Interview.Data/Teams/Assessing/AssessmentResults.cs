@@ -52,7 +52,7 @@ public sealed class AssessmentResults(
             return result;
         }
 
-        var inUse = await ListQuestionsInUse(db, assessment.OrganizationId, now, cancel);
+        var inUse = await ListQuestionsInUse(db, assessment.TeamId, now, cancel);
         var unreserved = attempt.Items.RemoveAll(item => QuestionIds.IsReserved(item.Question.Id));
         var shown = unreserved.RemoveAll(item => inUse.Contains(item.Question.Id) || inUse.Contains(item.Solution.Id));
         return result with { Items = shown, Withheld = unreserved.Length - shown.Length };
@@ -65,7 +65,7 @@ public sealed class AssessmentResults(
         var deadlineCutoff = now - TypedAnswers.Grace;
         var running = db.Sessions.Where(session => session.FinishedAt == null && session.Deadline > deadlineCutoff);
         var sets = await db.Assessments
-            .Where(row => row.OrganizationId == teamId)
+            .Where(row => row.TeamId == teamId)
             .Where(row => row.Terms.ClosesAt > now || db.Candidates.Any(
                 candidateRow => candidateRow.AssessmentId == row.Id
                     && running.Any(session => session.Id == candidateRow.SessionId)))

@@ -42,7 +42,7 @@ public sealed class AssessmentSeats(
             {
                 db.Users.Add(new UserRow { Id = session.UserId, CreatedAt = session.StartedAt });
                 await SessionStarter.Write(db, session, plannedQuestions);
-                await SignUpProofs.ProveByEmailedLink(db, assessment.OrganizationId, result.Value);
+                await SignUpProofs.ProveByEmailedLink(db, assessment.TeamId, result.Value);
             }
 
             return result.Map(invitation => invitation.Row.Id);

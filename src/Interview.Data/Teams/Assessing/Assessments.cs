@@ -181,7 +181,7 @@ public sealed class Assessments(TeamAuthorizer authorizer, QuestionSets sets)
         work.Db.Assessments.Add(new AssessmentRow
         {
             Id = id,
-            OrganizationId = work.TeamId,
+            TeamId = work.TeamId,
             SetId = set,
             Version = version,
             Terms = terms,

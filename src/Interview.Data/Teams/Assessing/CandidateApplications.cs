@@ -32,7 +32,7 @@ public sealed class CandidateApplications(IDbContextFactory<InterviewDb> context
         from candidate in db.Candidates
         where candidate.BrowserId == user && !candidate.IsColleague
         join assessment in db.Assessments on candidate.AssessmentId equals assessment.Id
-        join team in db.Organizations on assessment.OrganizationId equals team.Id
+        join team in db.Teams on assessment.TeamId equals team.Id
         orderby candidate.Id
         select new CandidateApplication(candidate.Id, team.Id, team.Name, assessment.Terms.Title, candidate.Name);
 }

@@ -75,7 +75,7 @@ public sealed class CandidateData(
             if (row is not null)
             {
                 var assessment = await writer.Assessments.SingleAsync(other => other.Id == row.AssessmentId);
-                var team = new TeamContext(writer, Guid.Empty, assessment.OrganizationId, TeamRole.Viewer, now);
+                var team = new TeamContext(writer, Guid.Empty, assessment.TeamId, TeamRole.Viewer, now);
                 await LogScheduledDeletion(team, assessment);
                 await CandidateIdentity.PreserveLinks(team, row.Id);
                 await Delete(writer, row, now);
@@ -136,8 +136,8 @@ public sealed class CandidateData(
     private static async Task DeleteDrafts(InterviewDb db, CandidateRow row)
     {
         var team = db.Assessments.Where(assessmentRow => assessmentRow.Id == row.AssessmentId)
-            .Select(assessmentRow => assessmentRow.OrganizationId);
-        var members = db.Members.Where(member => team.Contains(member.OrganizationId)).Select(member => member.UserId);
+            .Select(assessmentRow => assessmentRow.TeamId);
+        var members = db.Members.Where(member => team.Contains(member.TeamId)).Select(member => member.UserId);
         await FormDrafts.DeleteForSubject(db, members, row.Id);
         if (row.SessionId is { } attempt)
         {

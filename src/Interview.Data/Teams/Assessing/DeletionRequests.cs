@@ -23,7 +23,7 @@ public sealed class DeletionRequests(ITransactionRunner transactions, TimeProvid
             {
                 var candidate = changed.Row;
                 var assessment = await db.Assessments.SingleAsync(row => row.Id == candidate.AssessmentId);
-                var work = new TeamContext(db, candidate.Id, assessment.OrganizationId, TeamRole.Viewer, now);
+                var work = new TeamContext(db, candidate.Id, assessment.TeamId, TeamRole.Viewer, now);
                 await TeamNotifications.NotifyOthers(work, NoticeKinds.DeletionAsked, assessment.Id);
                 await db.SaveChangesAsync();
             }
@@ -39,7 +39,7 @@ public sealed class DeletionRequests(ITransactionRunner transactions, TimeProvid
             await work.Db.Candidates
                 .Where(row => row.DeletionAskedAt != null)
                 .Join(
-                    work.Db.Assessments.Where(row => row.OrganizationId == teamId),
+                    work.Db.Assessments.Where(row => row.TeamId == teamId),
                     row => row.AssessmentId,
                     row => row.Id,
                     (row, assessment) => new { Row = row, Assessment = assessment })

@@ -22,7 +22,7 @@ public static class InvitationEmails
         TeamContext work, int count, TeamAction act = TeamAction.EmailedInvitations)
     {
         var limit = act == TeamAction.EmailedSample ? SamplesPerDay : PerDay;
-        var owners = await QueryOwners(work.Db).Where(row => row.OrganizationId == work.TeamId)
+        var owners = await QueryOwners(work.Db).Where(row => row.TeamId == work.TeamId)
             .Select(row => row.UserId).OrderBy(owner => owner).ToListAsync();
         foreach (var owner in owners)
         {
@@ -50,13 +50,13 @@ public static class InvitationEmails
     /// <summary>Returns the number of emails that an owner's teams sent in the last 24 hours.</summary>
     private static async Task<int> CountRecentlySent(TeamContext work, Guid owner, TeamAction act)
     {
-        var owned = QueryOwners(work.Db).Where(row => row.UserId == owner).Select(row => row.OrganizationId);
+        var owned = QueryOwners(work.Db).Where(row => row.UserId == owner).Select(row => row.TeamId);
         var since = work.Now.AddDays(-1);
 
         // The log's key is a time-ordered ID, so a lower bound on the ID lets the database skip older entries.
         var minId = Guid.CreateVersion7(since);
         var loggedCounts = await work.Db.AuditEntries
-            .Where(row => owned.Contains(row.OrganizationId)
+            .Where(row => owned.Contains(row.TeamId)
                 && row.Id > minId
                 && row.Act == act
                 && row.At > since)

@@ -86,7 +86,7 @@ internal static partial class InvitationStore
             from session in db.Sessions.Where(session => session.Id == row.SessionId).DefaultIfEmpty()
             select new { Row = row, Session = session, Assessment = assessment }).AsNoTracking().ToListAsync();
         return found.ConvertAll(item => (
-            item.Assessment.OrganizationId,
+            item.Assessment.TeamId,
             new Invitation(item.Row, item.Session, item.Assessment.Terms, now)
             {
                 SetVersion = item.Assessment.GetCurrentVersion(),

@@ -98,7 +98,7 @@ public sealed class CandidateScreens(
             from interview in QueryByKey(db, key)
             join candidate in db.Candidates on interview.CandidateId equals candidate.Id
             join assessment in db.Assessments on candidate.AssessmentId equals assessment.Id
-            join team in db.Organizations on assessment.OrganizationId equals team.Id
+            join team in db.Teams on assessment.TeamId equals team.Id
             select new { interview.Id, interview.CreatedBy, assessment.Terms, TeamId = team.Id, team.Name })
             .SingleOrDefaultAsync(cancel);
         if (found is null)
@@ -107,7 +107,7 @@ public sealed class CandidateScreens(
         }
 
         var members = await (
-            from member in db.Members.Where(row => row.OrganizationId == found.TeamId)
+            from member in db.Members.Where(row => row.TeamId == found.TeamId)
             join account in db.Accounts on member.UserId equals account.Id
             let isOnPanel = db.PanelMembers.Any(row => row.InterviewId == found.Id && row.MemberId == member.UserId)
             orderby member.JoinedAt

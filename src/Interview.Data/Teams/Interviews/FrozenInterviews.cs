@@ -40,7 +40,7 @@ public sealed class FrozenInterviews(TeamAuthorizer authorizer, WrittenAnswers w
         from row in Query(db)
         join candidate in db.Candidates on row.CandidateId equals candidate.Id
         join assessment in db.Assessments on candidate.AssessmentId equals assessment.Id
-        join member in db.Members on assessment.OrganizationId equals member.OrganizationId
+        join member in db.Members on assessment.TeamId equals member.TeamId
         where row.CreatedBy == user && member.UserId == user && ReviewerRoles.Contains(member.Role)
         select row;
 

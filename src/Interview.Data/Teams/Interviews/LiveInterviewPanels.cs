@@ -26,7 +26,7 @@ internal static class LiveInterviewPanels
     /// <summary>Queries the interviewers who haven't submitted, apart from those who have left the team.</summary>
     public static IQueryable<PanelMemberRow> QueryMissing(TeamContext work) => work.Db.PanelMembers
         .Where(row => work.Db.Members.Any(
-            member => member.OrganizationId == work.TeamId && member.UserId == row.MemberId))
+            member => member.TeamId == work.TeamId && member.UserId == row.MemberId))
         .Where(row => !work.Db.Scorecards.Any(
             card => card.InterviewId == row.InterviewId && card.MemberId == row.MemberId && card.Content != null));
 
@@ -51,7 +51,7 @@ internal static class LiveInterviewPanels
 
     public static async Task<bool> AreAllMembers(TeamContext work, List<Guid> ids)
     {
-        var members = work.Db.Members.Where(row => row.OrganizationId == work.TeamId);
+        var members = work.Db.Members.Where(row => row.TeamId == work.TeamId);
         return await members.CountAsync(row => ids.Contains(row.UserId)) == ids.Count;
     }
 

@@ -222,7 +222,7 @@ public sealed class LiveInterviews(
         new()
         {
             Id = Guid.CreateVersion7(work.Now),
-            OrganizationId = work.TeamId,
+            TeamId = work.TeamId,
             SetId = set.Id,
             Version = version,
             IsInterviewOnly = true,

@@ -46,7 +46,7 @@ internal static class ItemEvents
         {
             ItemId = item,
             Id = Guid.CreateVersion7(work.Now),
-            OrganizationId = work.TeamId,
+            TeamId = work.TeamId,
             At = work.Now,
             By = work.User,
             Step = step,

@@ -51,7 +51,7 @@ public sealed class ItemImports(TeamAuthorizer authorizer, ExerciseProofs proofs
         authorizer.Read<IReadOnlyDictionary<string, ItemOrigin>>(user, teamId, TeamRight.Curate, async work =>
         {
             var events = await work.Db.ItemEvents
-                .Where(row => row.OrganizationId == teamId && row.Step == ItemStep.Written)
+                .Where(row => row.TeamId == teamId && row.Step == ItemStep.Written)
                 .OrderBy(row => row.Id)
                 .Select(row => new { row.ItemId, row.At, row.Comment })
                 .ToListAsync(cancel);
@@ -187,7 +187,7 @@ public sealed class ItemImports(TeamAuthorizer authorizer, ExerciseProofs proofs
         var snapshots = await work.Db.Contents
             .Where(row => ids.Contains(row.QuestionId)).Select(row => row.QuestionId).ToListAsync();
         var drafts = await work.Db.QuestionSets
-            .Where(row => row.OrganizationId == work.TeamId).Select(row => row.Draft).ToListAsync();
+            .Where(row => row.TeamId == work.TeamId).Select(row => row.Draft).ToListAsync();
 
         // A draft is JSON, which has each of its questions' IDs in quotes.
         var used = drafts.SelectMany(draft => draft.Split('"')).ToHashSet(StringComparer.Ordinal);

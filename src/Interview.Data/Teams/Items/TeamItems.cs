@@ -232,7 +232,7 @@ public sealed class TeamItems(
             && row.OwnerKind == OwnerKind.Organization);
 
     internal static Task<bool> RequiresApproval(TeamContext work) =>
-        work.Db.Organizations.AnyAsync(row => row.Id == work.TeamId && !row.SkipsQuestionApproval);
+        work.Db.Teams.AnyAsync(row => row.Id == work.TeamId && !row.SkipsQuestionApproval);
 
     internal async Task<TeamOutcome> SaveAndAudit(TeamContext work, Question question)
     {

@@ -64,8 +64,8 @@ public sealed class ApiKeys(TeamAuthorizer authorizer, IDbContextFactory<Intervi
         return await db.ApiKeys
             .Where(row => row.KeyHash == hash)
             .Where(row => !suspended.Any(
-                entry => entry.OrganizationId == row.OrganizationId && entry.Subject == row.Id))
-            .Select(row => new ApiCaller(row.Id, row.OrganizationId, row.Scopes))
+                entry => entry.TeamId == row.TeamId && entry.Subject == row.Id))
+            .Select(row => new ApiCaller(row.Id, row.TeamId, row.Scopes))
             .SingleOrDefaultAsync(cancel);
     }
 
@@ -83,7 +83,7 @@ public sealed class ApiKeys(TeamAuthorizer authorizer, IDbContextFactory<Intervi
         var row = new ApiKeyRow
         {
             Id = Guid.CreateVersion7(work.Now),
-            OrganizationId = work.TeamId,
+            TeamId = work.TeamId,
             Name = name,
             Scopes = scopes,
             KeyHash = LinkKey.Hash(key),
@@ -112,5 +112,5 @@ public sealed class ApiKeys(TeamAuthorizer authorizer, IDbContextFactory<Intervi
     }
 
     internal static IQueryable<ApiKeyRow> QueryActive(TeamContext work) =>
-        work.Db.ApiKeys.Where(row => row.OrganizationId == work.TeamId && row.KeyHash != null);
+        work.Db.ApiKeys.Where(row => row.TeamId == work.TeamId && row.KeyHash != null);
 }

@@ -186,7 +186,7 @@ public sealed class IdempotentInvitations(TeamAuthorizer authorizer, EmailQueue 
             {
                 By = work.User,
                 RequestHash = LinkKey.Hash(idempotencyKey),
-                OrganizationId = work.TeamId,
+                TeamId = work.TeamId,
                 Answer = TextEncryption.Encrypt(JsonSerializer.Serialize(response), idempotencyKey),
                 At = work.Now,
             });

@@ -14,7 +14,7 @@ internal static class SuspendedKeys
     public static IQueryable<AuditEntryRow> QueryCreationEntries(InterviewDb db) => db.AuditEntries.Where(creation =>
         creation.Act == TeamAction.CreatedKey
         && db.Accounts.Any(creator => creator.Id == creation.By && creator.BlockedAt != null)
-        && !db.AuditEntries.Any(kept => kept.OrganizationId == creation.OrganizationId
+        && !db.AuditEntries.Any(kept => kept.TeamId == creation.TeamId
             && kept.Act == TeamAction.KeptLeftover
             && kept.Subject == creation.Subject
             && db.Accounts.Any(owner => owner.Id == kept.By && owner.BlockedAt == null)));

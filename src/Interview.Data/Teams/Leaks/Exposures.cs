@@ -39,7 +39,7 @@ public sealed class Exposures(TeamAuthorizer authorizer, ExposureCounts counts, 
         var db = work.Db;
         var teamId = work.TeamId;
         var assessmentIds = await db.Assessments
-            .Where(assessmentRow => assessmentRow.OrganizationId == teamId)
+            .Where(assessmentRow => assessmentRow.TeamId == teamId)
             .Select(assessmentRow => assessmentRow.Id)
             .ToListAsync(cancel);
         var quizzes = assessmentIds.ConvertAll(GradedAttempts.GetQuizSlug);

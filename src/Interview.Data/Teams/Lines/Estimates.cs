@@ -198,7 +198,7 @@ public sealed class Estimates(TeamAuthorizer authorizer, GradedAttempts attempts
     private async Task<EstimateOverview> BuildSheet(TeamContext work, StoredAttempts stored, CancellationToken cancel)
     {
         var estimates = await StoredEstimates.Load(work.Db, stored.Assessment.Id, cancel);
-        var memberEmails = await work.Db.Members.Where(member => member.OrganizationId == work.TeamId)
+        var memberEmails = await work.Db.Members.Where(member => member.TeamId == work.TeamId)
             .Join(
                 work.Db.Accounts,
                 member => member.UserId,

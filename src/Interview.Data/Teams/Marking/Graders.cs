@@ -33,7 +33,7 @@ internal static class Graders
     /// <summary>Queries the assessments for which <c>ListResponsible</c> includes the current member.</summary>
     public static IQueryable<AssessmentRow> QueryAssignedAssessments(TeamContext work)
     {
-        var eligible = QueryWithReviewRight(work.Db).Where(member => member.OrganizationId == work.TeamId);
+        var eligible = QueryWithReviewRight(work.Db).Where(member => member.TeamId == work.TeamId);
         var isFallback = work.Role != TeamRole.Reviewer;
         var assignments =
             from assessment in work.QueryAssessments()
@@ -51,11 +51,11 @@ internal static class Graders
     /// <summary>Queries the members whose role allows grading.</summary>
     public static IQueryable<MemberRow> QueryEligible(InterviewDb db, Guid assessment) => QueryWithReviewRight(db)
         .Where(member => db.Assessments.Any(
-            row => row.Id == assessment && row.OrganizationId == member.OrganizationId));
+            row => row.Id == assessment && row.TeamId == member.TeamId));
 
     /// <summary>Determines whether only one team member is allowed to grade.</summary>
     public static async Task<bool> HasSingleGrader(TeamContext work) =>
-        await QueryWithReviewRight(work.Db).CountAsync(member => member.OrganizationId == work.TeamId) < 2;
+        await QueryWithReviewRight(work.Db).CountAsync(member => member.TeamId == work.TeamId) < 2;
 
     /// <summary>
     /// Determines whether the current member grades, and has colleagues whose opinions could sway them.

@@ -90,7 +90,7 @@ public sealed class AuditLog(TeamAuthorizer authorizer)
 
     /// <summary>Queries entries, newest first. Also matches by subject, which is all that older entries have.</summary>
     private static IQueryable<AuditEntryRow> QueryRows(TeamContext work, Guid? assessment) => work.Db.AuditEntries
-        .Where(row => row.OrganizationId == work.TeamId)
+        .Where(row => row.TeamId == work.TeamId)
         .Where(row => assessment == null || row.AssessmentId == assessment || row.Subject == assessment
             || work.Db.Candidates.Any(
                 candidateRow => candidateRow.Id == row.Subject && candidateRow.AssessmentId == assessment))

@@ -69,7 +69,7 @@ public sealed class JoinRules(ITransactionRunner transactions, TimeProvider time
             var rule = new JoinRuleRow
             {
                 Id = Guid.CreateVersion7(work.Now),
-                OrganizationId = teamId,
+                TeamId = teamId,
                 Provider = provider,
                 Domain = domain,
                 Role = role,
@@ -111,7 +111,7 @@ public sealed class JoinRules(ITransactionRunner transactions, TimeProvider time
                 .SetProperty(row => row.Domain, domain));
             var rules = await db.JoinRules
                 .Where(row => row.Provider == provider && row.Domain == domain)
-                .OrderBy(row => row.OrganizationId)
+                .OrderBy(row => row.TeamId)
                 .ToListAsync();
             var joined = 0;
             foreach (var rule in rules)
@@ -128,15 +128,15 @@ public sealed class JoinRules(ITransactionRunner transactions, TimeProvider time
     /// <summary>Adds a user under a rule. A user who left or was removed can rejoin only by invitation.</summary>
     private static async Task<bool> TryJoin(InterviewDb db, Guid user, JoinRuleRow rule, DateTimeOffset now)
     {
-        var teamId = rule.OrganizationId;
+        var teamId = rule.TeamId;
         await TeamContext.Lock(db, teamId);
-        if (await db.Members.AnyAsync(row => row.OrganizationId == teamId && row.UserId == user))
+        if (await db.Members.AnyAsync(row => row.TeamId == teamId && row.UserId == user))
         {
             return false;
         }
 
         var wasRemoved = await db.AuditEntries.AnyAsync(
-            row => row.OrganizationId == teamId && row.Act == TeamAction.RemovedMember && row.Subject == user);
+            row => row.TeamId == teamId && row.Act == TeamAction.RemovedMember && row.Subject == user);
         if (wasRemoved)
         {
             return false;
@@ -169,5 +169,5 @@ public sealed class JoinRules(ITransactionRunner transactions, TimeProvider time
     }
 
     internal static IQueryable<JoinRuleRow> QueryForTeam(TeamContext work) =>
-        work.Db.JoinRules.Where(row => row.OrganizationId == work.TeamId);
+        work.Db.JoinRules.Where(row => row.TeamId == work.TeamId);
 }

@@ -15,12 +15,12 @@ internal static class MemberMerge
     {
         var memberships = await db.Members
             .Where(row => row.UserId == from)
-            .OrderBy(row => row.OrganizationId)
+            .OrderBy(row => row.TeamId)
             .ToListAsync();
         foreach (var member in memberships)
         {
-            await TeamContext.Lock(db, member.OrganizationId);
-            await MoveMembership(db, member.OrganizationId, from, to);
+            await TeamContext.Lock(db, member.TeamId);
+            await MoveMembership(db, member.TeamId, from, to);
         }
 
         await MoveRecords(db, from, to);
@@ -71,7 +71,7 @@ internal static class MemberMerge
     /// </summary>
     private static async Task MoveMembership(InterviewDb db, Guid teamId, Guid from, Guid to)
     {
-        var members = db.Members.Where(row => row.OrganizationId == teamId);
+        var members = db.Members.Where(row => row.TeamId == teamId);
         var both = await members.Where(row => row.UserId == from || row.UserId == to).ToListAsync();
         var source = both.Find(row => row.UserId == from);
         if (source is null)
@@ -93,7 +93,7 @@ internal static class MemberMerge
             .SetProperty(row => row.Role, role)
             .SetProperty(row => row.Assessments, assessmentsJson)
             .SetProperty(row => row.Wanted, row => row.Wanted ?? source.Wanted));
-        await db.Notices.Where(row => row.OrganizationId == teamId && row.UserId == from)
+        await db.Notices.Where(row => row.TeamId == teamId && row.UserId == from)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.UserId, to));
         await members.Where(row => row.UserId == from).ExecuteDeleteAsync();
     }

@@ -60,11 +60,11 @@ public sealed class OrphanedGrants(TeamAuthorizer authorizer)
     private static async Task<List<OrphanedGrant>> ListUnresolved(TeamContext work, CancellationToken cancel)
     {
         var roles = await work.Db.Members
-            .Where(row => row.OrganizationId == work.TeamId)
+            .Where(row => row.TeamId == work.TeamId)
             .Where(row => work.Db.Accounts.Any(account => account.Id == row.UserId && account.BlockedAt == null))
             .ToDictionaryAsync(row => row.UserId, row => row.Role, cancel);
         var kept = await work.Db.AuditEntries
-            .Where(row => row.OrganizationId == work.TeamId && row.Act == TeamAction.KeptLeftover)
+            .Where(row => row.TeamId == work.TeamId && row.Act == TeamAction.KeptLeftover)
             .ToListAsync(cancel);
         var active = await ListActive(work, cancel);
         return active.FindAll(grant => IsOrphaned(grant) && !IsKeptByOwner(grant));

@@ -9,14 +9,14 @@ namespace Interview.Data.Teams.Members;
 /// <param name="TeamIds">The teams that the operator adds to those that got them when they were created.</param>
 public sealed record ReservedQuestionPolicy(bool AllowsAll, IReadOnlyList<Guid> TeamIds)
 {
-    internal bool Allows(OrganizationRow team) =>
+    internal bool Allows(TeamRow team) =>
         AllowsAll || !team.LacksReservedQuestions || TeamIds.Contains(team.Id);
 
     /// <summary>Lists the reserved questions, or none if the team doesn't get them.</summary>
     internal async Task<IEnumerable<Question>> ListAllowed(
         TeamContext work, IQuestionSource bank, CancellationToken cancel)
     {
-        var team = await work.Db.Organizations.SingleOrDefaultAsync(row => row.Id == work.TeamId, cancel);
+        var team = await work.Db.Teams.SingleOrDefaultAsync(row => row.Id == work.TeamId, cancel);
         return team is not null && Allows(team) ? bank.ReservedQuestions : [];
     }
 }

@@ -30,11 +30,11 @@ internal static class TeamOffboarding
     /// <summary>Queries the member invitations whose creators are still allowed to invite.</summary>
     public static IQueryable<MemberInvitationRow> QueryAuthorizedInvitations(InterviewDb db) =>
         db.MemberInvitations.Where(invitation => db.AuditEntries.Any(creation =>
-            creation.OrganizationId == invitation.OrganizationId
+            creation.TeamId == invitation.TeamId
             && creation.Act == TeamAction.InvitedMember
             && creation.Subject == invitation.Id
             && db.Accounts.Any(creator => creator.Id == creation.By && creator.BlockedAt == null)
-            && db.Members.Any(member => member.OrganizationId == creation.OrganizationId
+            && db.Members.Any(member => member.TeamId == creation.TeamId
                 && member.UserId == creation.By
                 && ManagerRoles.Contains(member.Role))));
 
@@ -76,12 +76,12 @@ internal static class TeamOffboarding
     public static async Task LeaveAll(InterviewDb db, Guid member, DateTimeOffset now)
     {
         var teams = await db.Members
-            .Where(row => row.UserId == member).Select(row => row.OrganizationId).ToListAsync();
+            .Where(row => row.UserId == member).Select(row => row.TeamId).ToListAsync();
         foreach (var teamId in teams)
         {
             await TeamContext.Lock(db, teamId);
             await TryLeave(db, teamId, member);
-            var others = await db.Members.Where(row => row.OrganizationId == teamId).ToListAsync();
+            var others = await db.Members.Where(row => row.TeamId == teamId).ToListAsync();
             if (others.Count == 0)
             {
                 await DeleteTeam(db, teamId);
@@ -98,7 +98,7 @@ internal static class TeamOffboarding
     /// <summary>Deletes a team with its candidates, questions, and all other data.</summary>
     public static async Task DeleteTeam(InterviewDb db, Guid teamId)
     {
-        var assessments = db.Assessments.Where(row => row.OrganizationId == teamId);
+        var assessments = db.Assessments.Where(row => row.TeamId == teamId);
         var assessmentIds = await assessments.Select(row => row.Id).ToListAsync();
         foreach (var quiz in assessmentIds.Select(GradedAttempts.GetQuizSlug))
         {
@@ -121,7 +121,7 @@ internal static class TeamOffboarding
 
         // Assessments reference set versions, so delete them first.
         await assessments.ExecuteDeleteAsync();
-        await db.Organizations.Where(row => row.Id == teamId).ExecuteDeleteAsync();
+        await db.Teams.Where(row => row.Id == teamId).ExecuteDeleteAsync();
     }
 
     /// <summary>Deletes invitations so that a later role can't revive them.</summary>
@@ -129,12 +129,12 @@ internal static class TeamOffboarding
     {
         var authorized = QueryAuthorizedInvitations(db);
         await db.MemberInvitations
-            .Where(row => row.OrganizationId == teamId && !authorized.Any(invitation => invitation.Id == row.Id))
+            .Where(row => row.TeamId == teamId && !authorized.Any(invitation => invitation.Id == row.Id))
             .ExecuteDeleteAsync();
     }
 
     private static IQueryable<MemberRow> QueryMember(InterviewDb db, Guid teamId, Guid member) =>
-        db.Members.Where(row => row.OrganizationId == teamId && row.UserId == member);
+        db.Members.Where(row => row.TeamId == teamId && row.UserId == member);
 
     private static List<TeamRole> ListRolesWith(TeamRight right) =>
         [.. Enum.GetValues<TeamRole>().Where(role => role.Allows(right))];

@@ -37,7 +37,7 @@ public sealed class TeamStore(
             var team = await Add(db, user, name);
             if (team.Succeeded)
             {
-                await db.Organizations.Where(row => row.Id == team.Value)
+                await db.Teams.Where(row => row.Id == team.Value)
                     .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.LacksReservedQuestions, false));
             }
 
@@ -51,8 +51,8 @@ public sealed class TeamStore(
         return await db.Members
             .Where(member => member.UserId == user)
             .Join(
-                db.Organizations,
-                member => member.OrganizationId,
+                db.Teams,
+                member => member.TeamId,
                 team => team.Id,
                 (member, team) => new { team.Id, team.Name, member.Role })
             .OrderBy(item => item.Name).ThenBy(item => item.Id)
@@ -86,7 +86,7 @@ public sealed class TeamStore(
         authorizer.Read(user, teamId, TeamRight.Read, async work =>
         {
             var memberRows = await work.Db.Members
-                .Where(member => member.OrganizationId == teamId)
+                .Where(member => member.TeamId == teamId)
                 .OrderBy(member => member.JoinedAt).ThenBy(member => member.UserId)
                 .Select(member => new
                 {
@@ -102,7 +102,7 @@ public sealed class TeamStore(
                 {
                     Assessments = ViewerAccess.GetVisibleIds(item.Row),
                 });
-            var row = await work.Db.Organizations.SingleAsync(row => row.Id == teamId, cancel);
+            var row = await work.Db.Teams.SingleAsync(row => row.Id == teamId, cancel);
             return new Team(teamId, row.Name, work.Role, [.. members])
             {
                 ReviewsSets = row.ReviewsSets,
@@ -121,7 +121,7 @@ public sealed class TeamStore(
                 return TeamOutcome.InvalidTeamName;
             }
 
-            var team = work.Db.Organizations.Where(row => row.Id == teamId);
+            var team = work.Db.Teams.Where(row => row.Id == teamId);
             var before = (await team.SingleAsync()).Name;
             var after = name.Trim();
             var details = new AuditDetails { Detail = after, Before = before, After = after };
@@ -140,7 +140,7 @@ public sealed class TeamStore(
         Guid user, Guid teamId, bool isWanted, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Manage, async work =>
         {
-            var updated = await work.Db.Organizations.Where(row => row.Id == teamId)
+            var updated = await work.Db.Teams.Where(row => row.Id == teamId)
                 .ExecuteUpdateAsync(rows => rows
                     .SetProperty(row => row.ReviewsSets, isWanted)
                     .SetProperty(row => row.SkipsQuestionApproval, !isWanted));
@@ -164,7 +164,7 @@ public sealed class TeamStore(
         authorizer.Read<IReadOnlyList<MemberInvitation>>(user, teamId, TeamRight.Manage, async work =>
         {
             var rows = await TeamOffboarding.QueryAuthorizedInvitations(work.Db)
-                .Where(row => row.OrganizationId == teamId && row.ExpiresAt > work.Now)
+                .Where(row => row.TeamId == teamId && row.ExpiresAt > work.Now)
                 .OrderBy(row => row.Id)
                 .ToListAsync(cancel);
             var creators = await CreatorLookup.Load(work, cancel);
@@ -178,7 +178,7 @@ public sealed class TeamStore(
         authorizer.Write(user, teamId, TeamRight.Manage, async work =>
         {
             var deleted = await work.Db.MemberInvitations
-                .Where(row => row.OrganizationId == teamId && row.Id == invitation)
+                .Where(row => row.TeamId == teamId && row.Id == invitation)
                 .ExecuteDeleteAsync();
             if (deleted == 0)
             {
@@ -196,8 +196,8 @@ public sealed class TeamStore(
         await using var db = await contexts.CreateDbContextAsync(cancel);
         return await QueryOpenInvitation(db, key)
             .Join(
-                db.Organizations,
-                invitation => invitation.OrganizationId,
+                db.Teams,
+                invitation => invitation.TeamId,
                 team => team.Id,
                 (invitation, team) => new MemberOffer(team.Name, invitation.Role))
             .SingleOrDefaultAsync(cancel);
@@ -214,9 +214,9 @@ public sealed class TeamStore(
                 return (Guid?)null;
             }
 
-            var teamId = invitation.OrganizationId;
+            var teamId = invitation.TeamId;
             await TeamContext.Lock(db, teamId);
-            if (await db.Members.AnyAsync(row => row.OrganizationId == teamId && row.UserId == user))
+            if (await db.Members.AnyAsync(row => row.TeamId == teamId && row.UserId == user))
             {
                 return teamId;
             }
@@ -243,7 +243,7 @@ public sealed class TeamStore(
         {
             await work.Lock();
             var before = await work.Db.Members
-                .SingleOrDefaultAsync(row => row.OrganizationId == teamId && row.UserId == member);
+                .SingleOrDefaultAsync(row => row.TeamId == teamId && row.UserId == member);
             if (!Enum.IsDefined(role))
             {
                 return TeamOutcome.InvalidChoice;
@@ -296,7 +296,7 @@ public sealed class TeamStore(
         var invitation = new MemberInvitationRow
         {
             Id = Guid.CreateVersion7(work.Now),
-            OrganizationId = work.TeamId,
+            TeamId = work.TeamId,
             KeyHash = LinkKey.Hash(key),
             Role = role,
             ExpiresAt = work.Now + InvitationLifetime,
@@ -309,7 +309,7 @@ public sealed class TeamStore(
     internal static MemberRow CreateMemberRow(Guid teamId, Guid user, TeamRole role, DateTimeOffset now) =>
         new()
         {
-            OrganizationId = teamId,
+            TeamId = teamId,
             UserId = user,
             Role = role,
             Assessments = ViewerAccess.EmptyJson,
@@ -318,7 +318,7 @@ public sealed class TeamStore(
 
     private static Task<bool> HasOtherOwner(InterviewDb db, Guid teamId, Guid member) =>
         db.Members.AnyAsync(row =>
-            row.OrganizationId == teamId && row.UserId != member && row.Role == TeamRole.Owner);
+            row.TeamId == teamId && row.UserId != member && row.Role == TeamRole.Owner);
 
     private static bool IsValidName(string name) => EmailedNames.IsPlain(name) && name.Length <= MaxNameLength;
 
@@ -349,7 +349,7 @@ public sealed class TeamStore(
 
         var now = time.GetNow();
         var id = Guid.CreateVersion7(now);
-        db.Organizations.Add(new OrganizationRow
+        db.Teams.Add(new TeamRow
         {
             Id = id,
             Name = name.Trim(),

@@ -25,7 +25,7 @@ public sealed class ViewerAccess(TeamAuthorizer authorizer)
         authorizer.Write(user, teamId, TeamRight.Manage, async work =>
         {
             var viewerQuery = work.Db.Members.Where(
-                row => row.OrganizationId == teamId && row.UserId == member && row.Role == TeamRole.Viewer);
+                row => row.TeamId == teamId && row.UserId == member && row.Role == TeamRole.Viewer);
             var viewer = await viewerQuery.SingleOrDefaultAsync();
             if (viewer is null)
             {

@@ -18,8 +18,8 @@ public sealed record Addressee(string Team, AssessmentTerms Terms, NewCandidate 
     internal static async Task<Addressee> Load(
         InterviewDb db, AssessmentRow assessment, CandidateRow candidate, string? key, CancellationToken cancel)
     {
-        var team = await db.Organizations
-            .Where(row => row.Id == assessment.OrganizationId)
+        var team = await db.Teams
+            .Where(row => row.Id == assessment.TeamId)
             .Select(row => row.Name)
             .SingleAsync(cancel);
         var person = new NewCandidate(candidate.Name!, candidate.Email!, candidate.ExtraMinutes)

@@ -24,8 +24,8 @@ public sealed class NotificationDigests(
         var now = time.GetNow();
         await using var db = await contexts.CreateDbContextAsync(cancel);
         var due = await db.Notices.Where(row => row.DueAt <= now)
-            .Select(row => new { row.OrganizationId, row.UserId }).ToListAsync(cancel);
-        foreach (var (teamId, user) in due.Select(item => (item.OrganizationId, item.UserId)).Distinct())
+            .Select(row => new { row.TeamId, row.UserId }).ToListAsync(cancel);
+        foreach (var (teamId, user) in due.Select(item => (item.TeamId, item.UserId)).Distinct())
         {
             await WorkItem.Run(log, user, () => SendDigest(teamId, user), cancel);
         }
@@ -33,7 +33,7 @@ public sealed class NotificationDigests(
         async Task SendDigest(Guid teamId, Guid user)
         {
             var notices = await QueryNotices(db, teamId, user).OrderBy(row => row.Id).ToListAsync(cancel);
-            var lastSentAt = await db.Members.Where(row => row.OrganizationId == teamId && row.UserId == user)
+            var lastSentAt = await db.Members.Where(row => row.TeamId == teamId && row.UserId == user)
                 .Select(row => row.ToldAt).SingleOrDefaultAsync(cancel);
 
             // Recheck the due time, because a notice may have been added concurrently with the last email.
@@ -48,10 +48,10 @@ public sealed class NotificationDigests(
     }
 
     private static IQueryable<NoticeRow> QueryNotices(InterviewDb db, Guid teamId, Guid user) =>
-        db.Notices.Where(row => row.OrganizationId == teamId && row.UserId == user);
+        db.Notices.Where(row => row.TeamId == teamId && row.UserId == user);
 
     private static IQueryable<MemberRow> QueryRecipient(InterviewDb db, NoticeRow notice) =>
-        db.Members.Where(row => row.OrganizationId == notice.OrganizationId && row.UserId == notice.UserId);
+        db.Members.Where(row => row.TeamId == notice.TeamId && row.UserId == notice.UserId);
 
     /// <summary>
     /// Loads the notifications that the member still wants. Returns null without a confirmed email address.
@@ -72,7 +72,7 @@ public sealed class NotificationDigests(
             .Where(notice => subscriptions.HasFlag(notice.Kind))
             .CountBy(notice => (notice.Kind, notice.Subject))
             .Select(count => new Notice(count.Key.Kind, count.Key.Subject, count.Value));
-        return new Digest(user, member.OrganizationId, address, [.. wanted]);
+        return new Digest(user, member.TeamId, address, [.. wanted]);
     }
 
     private Task<bool> TryEnqueueDigest(List<NoticeRow> notices, byte[]? email, CancellationToken cancel) =>
@@ -81,7 +81,7 @@ public sealed class NotificationDigests(
             var first = notices[0];
             var ids = notices.ConvertAll(notice => notice.Id);
             var now = time.GetNow();
-            var included = QueryNotices(db, first.OrganizationId, first.UserId).Where(row => ids.Contains(row.Id));
+            var included = QueryNotices(db, first.TeamId, first.UserId).Where(row => ids.Contains(row.Id));
 
             // Lock the member's row, so that if two servers race, the second finds nothing to send.
             await QueryRecipient(db, first)

@@ -62,5 +62,5 @@ public sealed class NotificationPreferences(TeamAuthorizer authorizer)
     }
 
     private static IQueryable<MemberRow> QueryCurrentMember(TeamContext work) =>
-        work.Db.Members.Where(row => row.OrganizationId == work.TeamId && row.UserId == work.User);
+        work.Db.Members.Where(row => row.TeamId == work.TeamId && row.UserId == work.User);
 }

@@ -15,7 +15,7 @@ public sealed class OpenReviews(TeamAuthorizer authorizer, OwnQuestions own)
         {
             var db = work.Db;
             var found = new List<OpenReview?>();
-            var sets = await db.QuestionSets.Where(row => row.OrganizationId == teamId)
+            var sets = await db.QuestionSets.Where(row => row.TeamId == teamId)
                 .Where(row => row.IsInReview || db.ItemEvents.Any(
                     eventRow => eventRow.ItemId == row.Id && eventRow.Step == ItemStep.SentBack))
                 .OrderBy(row => row.Id).ToListAsync(cancel);

@@ -26,7 +26,7 @@ internal static class TeamNotifications
             .SingleOrDefaultAsync();
         if (assessment is not null)
         {
-            var members = await QueryMembers(db, assessment.OrganizationId).ToListAsync();
+            var members = await QueryMembers(db, assessment.TeamId).ToListAsync();
             Add(db, members, NoticeKinds.Finished, assessment.Id, now);
             var graderIds = await Graders.ListResponsible(db, assessment.Id, CancellationToken.None);
             var graders = members.FindAll(member => graderIds.Contains(member.UserId));
@@ -43,7 +43,7 @@ internal static class TeamNotifications
         if (kinds.Count > 0)
         {
             var assessment = await db.Assessments.SingleAsync(row => row.Id == assessmentId);
-            var members = await QueryMembers(db, assessment.OrganizationId).ToListAsync();
+            var members = await QueryMembers(db, assessment.TeamId).ToListAsync();
             foreach (var kind in kinds)
             {
                 Add(db, members, kind, assessmentId, now);
@@ -103,14 +103,14 @@ internal static class TeamNotifications
     };
 
     private static IQueryable<MemberRow> QueryMembers(InterviewDb db, Guid teamId) =>
-        db.Members.Where(row => row.OrganizationId == teamId);
+        db.Members.Where(row => row.TeamId == teamId);
 
     private static void Add(InterviewDb db, List<MemberRow> members, NoticeKinds kind, Guid subject, DateTimeOffset now)
     {
         var subscribers = members.Where(member => NotificationPreferences.GetSubscriptions(member).HasFlag(kind));
         db.Notices.AddRange(subscribers.Select(member => new NoticeRow
         {
-            OrganizationId = member.OrganizationId,
+            TeamId = member.TeamId,
             UserId = member.UserId,
             Id = Guid.CreateVersion7(now),
             Kind = kind,

@@ -51,8 +51,8 @@ public static class CandidateAddresses
     internal static async Task<List<CandidateRow>> MarkShared(InterviewDb db, IReadOnlyList<CandidateRow> rows)
     {
         var assessment = rows[0].AssessmentId;
-        var team = db.Assessments.Where(row => row.Id == assessment).Select(row => row.OrganizationId);
-        var tests = db.Assessments.Where(row => team.Contains(row.OrganizationId)).Select(row => row.Id);
+        var team = db.Assessments.Where(row => row.Id == assessment).Select(row => row.TeamId);
+        var tests = db.Assessments.Where(row => team.Contains(row.TeamId)).Select(row => row.Id);
         var teamRows = db.Candidates.Where(row => tests.Contains(row.AssessmentId));
         var known = await Query(teamRows.ExceptUnproven(), rows.Select(row => row.Email))
             .Select(row => new { row.Name, row.Email, row.HasSharedEmail })

@@ -152,7 +152,7 @@ public sealed class CandidateFiles(
     {
         var assessment =
             await db.Assessments.SingleAsync(assessmentRow => assessmentRow.Id == row.AssessmentId, cancel);
-        var work = new TeamContext(db, row.Id, assessment.OrganizationId, TeamRole.Viewer, time.GetNow());
+        var work = new TeamContext(db, row.Id, assessment.TeamId, TeamRole.Viewer, time.GetNow());
         var view = await LoadCandidateView(work, cancel);
 
         // Hide the score while typed text still counts, or a candidate could try answers until one is right.
@@ -173,7 +173,7 @@ public sealed class CandidateFiles(
         var db = work.Db;
         var assessment = await db.Assessments.SingleAsync(other => other.Id == row.AssessmentId, cancel);
         var team =
-            await db.Organizations.SingleAsync(teamRow => teamRow.Id == work.TeamId, cancel);
+            await db.Teams.SingleAsync(teamRow => teamRow.Id == work.TeamId, cancel);
         var session = await db.Sessions.SingleOrDefaultAsync(sessionRow => sessionRow.Id == row.SessionId, cancel);
         var attempt = session is null
             ? null

@@ -41,7 +41,7 @@ public sealed class DeletionWarnings(
             var owners = await db.Accounts
                 .Where(account => account.BlockedAt == null)
                 .Where(account => account.Email != null && account.EmailConfirmed && db.Members.Any(row =>
-                    row.OrganizationId == warning.Team && row.UserId == account.Id && row.Role == TeamRole.Owner))
+                    row.TeamId == warning.Team && row.UserId == account.Id && row.Role == TeamRole.Owner))
                 .Select(account => new { account.Id, account.Email })
                 .ToListAsync(cancel);
             var emails = owners.ConvertAll(owner => (owner.Id, Locked: queue.Protect(write(warning, owner.Email!))));
@@ -76,7 +76,7 @@ public sealed class DeletionWarnings(
                 candidateRow => candidateRow.AssessmentId == row.Id && !candidateRow.IsColleague)
             where count > 0
             orderby row.Terms.KeepUntil
-            select new DeletionWarning(row.OrganizationId, row.Id, row.Terms.Title, row.Terms.KeepUntil, count);
+            select new DeletionWarning(row.TeamId, row.Id, row.Terms.Title, row.Terms.KeepUntil, count);
     }
 }
 

@@ -27,7 +27,7 @@ public sealed record FileRecipients(int Members, ImmutableArray<string> Systems,
     {
         var db = work.Db;
         var team = work.TeamId;
-        var members = await db.Members.Where(memberRow => memberRow.OrganizationId == team).ToListAsync(cancel);
+        var members = await db.Members.Where(memberRow => memberRow.TeamId == team).ToListAsync(cancel);
         var acts = await LoadActs(work, row, namesMembers, cancel);
         var firstInterviewAt = await db.LiveInterviews
             .Where(live => live.CandidateId == row.Id && live.FrozenReport == null)
@@ -67,12 +67,12 @@ public sealed record FileRecipients(int Members, ImmutableArray<string> Systems,
         TeamContext work, CandidateRow row, CancellationToken cancel)
     {
         var keys = await work.Db.ApiKeys
-            .Where(key => key.OrganizationId == work.TeamId && key.Scopes != ApiScopes.ReadSets)
+            .Where(key => key.TeamId == work.TeamId && key.Scopes != ApiScopes.ReadSets)
             .OrderBy(key => key.Id).Select(key => key.Name).ToListAsync(cancel);
 
         // An interview without a test causes no webhook.
         var webhooks = await work.Db.Webhooks
-            .Where(webhook => webhook.OrganizationId == work.TeamId && webhook.Tracker == null)
+            .Where(webhook => webhook.TeamId == work.TeamId && webhook.Tracker == null)
             .Where(_ => work.Db.Assessments.Any(test => test.Id == row.AssessmentId && !test.IsInterviewOnly))
             .OrderBy(webhook => webhook.Id).Select(webhook => webhook.Address).ToListAsync(cancel);
         return [.. keys.Concat(webhooks.Select(address => new Uri(address).Host)).Distinct(StringComparer.Ordinal)];
@@ -84,7 +84,7 @@ public sealed record FileRecipients(int Members, ImmutableArray<string> Systems,
         var db = work.Db;
         var team = work.TeamId;
         return db.AuditEntries
-            .Where(entryRow => entryRow.OrganizationId == team && DisclosureActions.Contains(entryRow.Act))
+            .Where(entryRow => entryRow.TeamId == team && DisclosureActions.Contains(entryRow.Act))
             .Where(entry => entry.Subject == row.Id || entry.Subject == row.AssessmentId || entry.Subject == team
                 || ((entry.Detail == nameof(Download.Results) || entry.Detail == nameof(Download.Candidates))
                     && db.LiveInterviews.Any(live =>

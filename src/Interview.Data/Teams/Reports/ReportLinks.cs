@@ -93,9 +93,9 @@ public sealed class ReportLinks(
         }
 
         var assessment = await db.Assessments.SingleAsync(row => row.Id == link.AssessmentId, cancel);
-        var team = await db.Organizations.SingleAsync(row => row.Id == assessment.OrganizationId, cancel);
+        var team = await db.Teams.SingleAsync(row => row.Id == assessment.TeamId, cancel);
         var role = await db.Members
-            .Where(row => row.OrganizationId == team.Id && row.UserId == reader)
+            .Where(row => row.TeamId == team.Id && row.UserId == reader)
             .Select(row => (TeamRole?)row.Role)
             .SingleOrDefaultAsync(cancel);
         var work = new TeamContext(db, reader ?? Guid.Empty, team.Id, role ?? TeamRole.Viewer, now);
@@ -141,7 +141,7 @@ public sealed class ReportLinks(
     internal static IQueryable<ReportLinkRow> QueryForTeam(TeamContext work)
     {
         var teamAssessmentIds = work.Db.Assessments
-            .Where(row => row.OrganizationId == work.TeamId)
+            .Where(row => row.TeamId == work.TeamId)
             .Select(row => row.Id);
         return work.Db.ReportLinks.Where(row => teamAssessmentIds.Contains(row.AssessmentId));
     }

@@ -177,7 +177,7 @@ public sealed class QuestionSets(
         work.Db.QuestionSets.Add(new QuestionSetRow
         {
             Id = id,
-            OrganizationId = work.TeamId,
+            TeamId = work.TeamId,
             Title = title.Trim(),
             Draft = JsonSerializer.Serialize(draft),
             ChangedAt = work.Now,

@@ -72,7 +72,7 @@ public sealed class SetReviews(TeamAuthorizer authorizer, QuestionSets sets, Set
 
     /// <summary>Determines whether the team requires a second person to approve its sets.</summary>
     internal static Task<bool> AreRequired(TeamContext work) =>
-        work.Db.Organizations.AnyAsync(row => row.Id == work.TeamId && row.ReviewsSets);
+        work.Db.Teams.AnyAsync(row => row.Id == work.TeamId && row.ReviewsSets);
 
     /// <summary>Requests approval of a draft, at most once.</summary>
     internal static async Task RequestApproval(TeamContext work, Guid set, SetUpdateRequest? update = null)

@@ -84,7 +84,7 @@ public sealed class TrackerConnections(
             return null;
         }
 
-        var caller = new ApiCaller(connection.Id, connection.OrganizationId, Scopes);
+        var caller = new ApiCaller(connection.Id, connection.TeamId, Scopes);
         return new TrackerCall(tracker, caller, candidate.Id, candidate.TrackerAddress, secret);
     }
 
@@ -115,7 +115,7 @@ public sealed class TrackerConnections(
         work.Db.Webhooks.Add(new WebhookRow
         {
             Id = id,
-            OrganizationId = work.TeamId,
+            TeamId = work.TeamId,
             Address = address,
             Secret = encryptedSecret,
             Tracker = tracker,

@@ -58,7 +58,7 @@ internal static class TestSplit
     private static async Task UpdateViewers(
         TeamContext work, Guid test, Func<IEnumerable<Guid>, IEnumerable<Guid>> change)
     {
-        var members = work.Db.Members.Where(row => row.OrganizationId == work.TeamId);
+        var members = work.Db.Members.Where(row => row.TeamId == work.TeamId);
         foreach (var member in await members.ToListAsync())
         {
             var visible = ViewerAccess.GetVisibleIds(member) ?? [];

@@ -25,7 +25,7 @@ public sealed class TrackedGroups(IDbContextFactory<InterviewDb> contexts, Cohor
         }
 
         var assessment = await db.Assessments.SingleAsync(row => row.Id == assessmentId, cancel);
-        var work = new TeamContext(db, Guid.Empty, assessment.OrganizationId, TeamRole.Viewer, time.GetNow());
+        var work = new TeamContext(db, Guid.Empty, assessment.TeamId, TeamRole.Viewer, time.GetNow());
         var cohort = await cohorts.Load(work, assessment, cancel);
         foreach (var candidate in tracked)
         {

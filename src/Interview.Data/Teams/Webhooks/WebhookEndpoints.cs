@@ -39,7 +39,7 @@ public sealed class WebhookEndpoints(TeamAuthorizer authorizer)
             var row = new WebhookRow
             {
                 Id = Guid.CreateVersion7(work.Now),
-                OrganizationId = teamId,
+                TeamId = teamId,
                 Address = address,
                 Secret = secret,
                 CreatedAt = work.Now,
@@ -139,5 +139,5 @@ public sealed class WebhookEndpoints(TeamAuthorizer authorizer)
 
     /// <summary>Queries the team's webhook endpoints and applicant tracking systems.</summary>
     internal static IQueryable<WebhookRow> QueryWithTrackers(TeamContext work) =>
-        work.Db.Webhooks.Where(row => row.OrganizationId == work.TeamId);
+        work.Db.Webhooks.Where(row => row.TeamId == work.TeamId);
 }

@@ -127,7 +127,7 @@ internal static class WebhookEvents
         .Where(
             row => db.Assessments.Any(
                 assessmentRow => assessmentRow.Id == assessment && !assessmentRow.IsInterviewOnly
-                    && assessmentRow.OrganizationId == row.OrganizationId));
+                    && assessmentRow.TeamId == row.TeamId));
 
     private static Task Publish(
         InterviewDb db, string type, CandidateRow candidate, WebhookData data, DateTimeOffset now)

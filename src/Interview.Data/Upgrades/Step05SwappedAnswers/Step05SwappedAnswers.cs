@@ -33,11 +33,11 @@ internal sealed class Step05SwappedAnswers(
     public async Task Run(InterviewDb db, CancellationToken cancel)
     {
         var tests = await db.Assessments.Where(row => row.VersionMap != null)
-            .Select(row => new { row.Id, row.OrganizationId })
+            .Select(row => new { row.Id, row.TeamId })
             .ToListAsync(cancel);
         foreach (var test in tests)
         {
-            var work = new TeamContext(db, Guid.Empty, test.OrganizationId, TeamRole.Owner, time.GetNow());
+            var work = new TeamContext(db, Guid.Empty, test.TeamId, TeamRole.Owner, time.GetNow());
             await Conversion.Run(db, log, test.Id, () => Repair(work, test.Id, cancel), cancel);
         }
     }

@@ -118,7 +118,7 @@ public sealed class InvitationTests
         var assessment = new AssessmentRow
         {
             Id = Guid.NewGuid(),
-            OrganizationId = Guid.NewGuid(),
+            TeamId = Guid.NewGuid(),
             SetId = Guid.NewGuid(),
             Version = 1,
             Terms = new()

@@ -314,7 +314,7 @@ public abstract class InterviewDecisionTests(Database database)
         database.Clock.Advance(TimeSpan.FromDays(800));
         await _test.Service<CandidateData>().DeleteDue(Later);
         Assert.False(await db.InterviewDecisions.AnyAsync(row => row.InterviewId == interview.Id, Later));
-        Assert.False(await db.AuditEntries.AnyAsync(row => row.OrganizationId == Team.Id && row.Reason != null, Later));
+        Assert.False(await db.AuditEntries.AnyAsync(row => row.TeamId == Team.Id && row.Reason != null, Later));
     }
 
     [Fact]

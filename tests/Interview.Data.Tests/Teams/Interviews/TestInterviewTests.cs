@@ -109,7 +109,7 @@ public abstract class TestInterviewTests(Database database)
         Assert.Equal(TeamOutcome.Succeeded, await Get<DemographicSurveys>().Submit(link.Key, answers, Cancel));
         await Get<CandidateData>().Delete(_team.Owner, _team.Id, link.Candidate, Cancel);
         await using var db = database.Context();
-        var tests = db.Assessments.Where(row => row.OrganizationId == _team.Id).Select(row => row.Id);
+        var tests = db.Assessments.Where(row => row.TeamId == _team.Id).Select(row => row.Id);
         var counts = await db.GroupCounts.Where(row => tests.Contains(row.AssessmentId)).ToListAsync(Cancel);
         Assert.Equal([true, true], counts.Select(row => row.IsAdvanced)); // her group, and everyone who was deleted
     }

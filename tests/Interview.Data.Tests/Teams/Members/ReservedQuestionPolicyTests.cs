@@ -30,7 +30,7 @@ public sealed class ReservedQuestionPolicyTests : IAsyncLifetime
     {
         var first = await TestTeam.Create(_database);
         await using var db = _database.Context();
-        var team = await db.Organizations.SingleAsync(Cancel);
+        var team = await db.Teams.SingleAsync(Cancel);
 
         Assert.False(new ReservedQuestionPolicy(AllowsAll: false, [Guid.NewGuid()]).Allows(team));
         Assert.True(new ReservedQuestionPolicy(AllowsAll: false, [first.Id]).Allows(team));

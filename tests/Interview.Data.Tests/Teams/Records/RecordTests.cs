@@ -49,7 +49,7 @@ public abstract class RecordTests(Database database)
         var round = await Round.Create(database);
         await round.Decides(Decision.Decline, (await round.Invites(1))[0].Candidate);
         await using var db = database.Context();
-        await db.AuditEntries.Where(row => row.OrganizationId == round.Team.Id).ExecuteUpdateAsync(
+        await db.AuditEntries.Where(row => row.TeamId == round.Team.Id).ExecuteUpdateAsync(
             rows => rows.SetProperty(row => row.AssessmentId, (Guid?)null)
                 .SetProperty(row => row.CandidateNumber, (int?)null),
             Cancel);

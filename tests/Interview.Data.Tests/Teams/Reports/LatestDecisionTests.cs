@@ -316,7 +316,7 @@ public abstract class LatestDecisionTests(Database database) : IAsyncLifetime
     private async Task<List<string>> TakeEvents()
     {
         await using var db = database.Context();
-        var receivers = await db.Webhooks.Where(row => row.OrganizationId == Team.Id)
+        var receivers = await db.Webhooks.Where(row => row.TeamId == Team.Id)
             .ToDictionaryAsync(row => row.Id, row => row.Tracker, Later);
         var due = db.Deliveries.Where(row => receivers.Keys.Contains(row.WebhookId) && row.DueAt != null);
         var events = await due.Where(row => row.Event == "candidate.decided").ToListAsync(Later);

@@ -108,7 +108,7 @@ public abstract class TrackedGroupTests(Database database) : IAsyncLifetime
     {
         await database.TimedEvents.PublishDue(_round.Later);
         await using var db = database.Context();
-        var webhooks = db.Webhooks.Where(row => row.OrganizationId == Team.Id);
+        var webhooks = db.Webhooks.Where(row => row.TeamId == Team.Id);
         var deliveries = db.Deliveries.Where(row => webhooks.Any(webhook => webhook.Id == row.WebhookId));
         var receivers = await deliveries
             .Join(webhooks, row => row.WebhookId, webhook => webhook.Id, (_, webhook) => webhook.Tracker)

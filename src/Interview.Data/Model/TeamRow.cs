@@ -4,7 +4,7 @@ namespace Interview.Data.Model;
 
 /// <summary>A hiring team.</summary>
 [Table("organizations")]
-internal sealed class OrganizationRow
+internal sealed class TeamRow
 {
     public required Guid Id { get; init; }
 
