@@ -5,7 +5,7 @@ namespace Interview.Practice;
 /// <param name="Count">How many answers were given at this level; at least 1.</param>
 /// <param name="Share">Their average plain score, from -1 to 1.</param>
 /// <param name="Verdict">How the accuracy compares with the level's expected range.</param>
-public sealed record CalibrationLevel(Certainty Level, int Count, double Share, CalibrationVerdict Verdict)
+public sealed record CalibrationLevel(Confidence Level, int Count, double Share, CalibrationVerdict Verdict)
 {
     /// <summary>A deviation is slight while its square times the answer count is at most this value.</summary>
     private const double MaxSlightDeviation = 0.5;
@@ -18,7 +18,7 @@ public sealed record CalibrationLevel(Certainty Level, int Count, double Share, 
     /// <param name="count">How many answers were given at this level; at least 1.</param>
     /// <param name="share">Their average plain score, from -1 to 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">An argument is outside its range.</exception>
-    public static CalibrationLevel Of(Certainty level, int count, double share)
+    public static CalibrationLevel Of(Confidence level, int count, double share)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(count, 1);
         if (share is not (>= -1 and <= 1))
@@ -29,9 +29,9 @@ public sealed record CalibrationLevel(Certainty Level, int Count, double Share, 
         // Break-even points: a = 2a - 2(1 - a) at 2/3, and 2a - 2(1 - a) = 3a - 6(1 - a) at 4/5.
         var (low, high) = level switch
         {
-            Certainty.Low => (0, 2.0 / 3),
-            Certainty.Middle => (2.0 / 3, 0.8),
-            Certainty.High => (0.8, 1.0),
+            Confidence.Low => (0, 2.0 / 3),
+            Confidence.Middle => (2.0 / 3, 0.8),
+            Confidence.High => (0.8, 1.0),
             _ => throw new ArgumentOutOfRangeException(nameof(level), level, "Must be 1, 2 or 3."),
         };
         return new CalibrationLevel(level, count, share, Judge(count, low - share, share - high));

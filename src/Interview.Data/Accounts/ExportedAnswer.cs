@@ -33,7 +33,7 @@ internal sealed class ExportedAnswer
     public required double? Score { get; init; }
 
     [JsonPropertyName("certainty")]
-    public required Certainty? Certainty { get; init; }
+    public required Confidence? Confidence { get; init; }
 
     public required DateTimeOffset At { get; init; }
 
@@ -58,7 +58,7 @@ internal sealed class ExportedAnswer
         Try = row.Try,
         Response = row.Response,
         Score = isScoreKnown && !row.ToGivenAnswer().IsUndecided ? row.Score : null,
-        Certainty = row.Certainty,
+        Confidence = row.Confidence,
         At = row.At,
         Hints = row.Hints,
         TookMs = row.TookMs,

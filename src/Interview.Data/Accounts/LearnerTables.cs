@@ -38,7 +38,7 @@ internal static class LearnerTables
                 row.Settings.Theme,
                 row.Settings.Motion,
                 row.Settings.IgnoresSingleKeys,
-                row.Settings.AsksCertainty,
+                AsksCertainty = row.Settings.AsksConfidence,
                 row.Settings.DesiredRetention,
                 row.Settings.DailyQuestions,
                 row.Settings.TimeZone,

@@ -115,7 +115,7 @@ public sealed class CodeAttempts(
             Try = GetTryNumber(last, now),
             Response = response,
             Score = CodeQuestion.ScoreOf(verdict)!.Value,
-            Certainty = null,
+            Confidence = null,
             At = now,
             Hints = 0,
             TookMs = null,

@@ -94,7 +94,7 @@ internal static class AttemptReader
             at,
             score,
             FirstTry.ToScore(score, hints),
-            confidence > 0 ? (Certainty)confidence : null,
+            confidence > 0 ? (Confidence)confidence : null,
             tookMs >= 0 ? TimeSpan.FromMilliseconds(tookMs) : null,
             movesSchedule)
         {

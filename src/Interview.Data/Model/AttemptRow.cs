@@ -35,7 +35,7 @@ internal sealed record AttemptRow
     public required double Score { get; init; }
 
     [Column("certainty")]
-    public required Certainty? Certainty { get; init; }
+    public required Confidence? Confidence { get; init; }
 
     public required DateTimeOffset At { get; init; }
 

@@ -311,7 +311,7 @@ public abstract class InterviewDb(DbContextOptions options) : DbContext(options)
             attempt.Try,
             attempt.QuestionId,
             attempt.Score,
-            attempt.Certainty,
+            attempt.Confidence,
             attempt.TookMs,
             attempt.MovesSchedule,
         }).HasDatabaseName("ix_attempts_past");

@@ -18,7 +18,7 @@ internal sealed record SessionRow
     public required QuizMode Mode { get; init; }
 
     [Column("asks_certainty")]
-    public required bool AsksCertainty { get; init; }
+    public required bool AsksConfidence { get; init; }
 
     public required DateTimeOffset StartedAt { get; init; }
 

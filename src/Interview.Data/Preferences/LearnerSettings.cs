@@ -53,7 +53,7 @@ public sealed record LearnerSettings
 
     /// <summary>Whether sessions ask for the learner's confidence by default.</summary>
     [Column("asks_certainty")]
-    public bool AsksCertainty { get; init; }
+    public bool AsksConfidence { get; init; }
 
     /// <summary>The target probability of recall when a review is due, from 0.70 to 0.97.</summary>
     public double DesiredRetention

@@ -59,7 +59,7 @@ internal sealed class AnswerRecorder(
             Try = submission.Try,
             Response = response,
             Score = FirstTry.ToPoints(score, submission.Try, item.Hints, session.Mode == QuizMode.Exam),
-            Certainty = session.AsksCertainty ? submission.Confidence : null,
+            Confidence = session.AsksConfidence ? submission.Confidence : null,
             At = now,
             Hints = item.Hints,
             TookMs = (int?)submission.Took?.TotalMilliseconds,

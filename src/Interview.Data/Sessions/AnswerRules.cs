@@ -81,7 +81,7 @@ internal static class AnswerRules
         answer.IsCorrect(question) || question.Mark(answer.Response).Score >= 1;
 
     /// <summary>Returns the error for an invalid confidence level, or null. An answer counts without one.</summary>
-    public static string? ValidateConfidence(Certainty? confidence) =>
+    public static string? ValidateConfidence(Confidence? confidence) =>
         confidence is { } value && !Enum.IsDefined(value) ? InvalidConfidenceMessage : null;
 
     private static bool IsDuplicate(Submission submission, ResponseReading reading, GivenAnswer? current) =>

@@ -18,7 +18,7 @@ internal static class AttemptLog
             VALUES
                 ({attempt.Id}, {attempt.UserId}, {attempt.SessionId}, {attempt.Place}, {attempt.QuestionId},
                  {attempt.ContentHash}, {attempt.Seed}, {attempt.Try}, {attempt.Response}, {attempt.Score},
-                 {(int?)attempt.Certainty}, {db.ToColumnValue(attempt.At)},
+                 {(int?)attempt.Confidence}, {db.ToColumnValue(attempt.At)},
                  {attempt.Hints}, {attempt.TookMs}, {attempt.MovesSchedule}, {attempt.Verdict})
             """);
     }

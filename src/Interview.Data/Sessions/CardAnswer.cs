@@ -6,4 +6,4 @@ namespace Interview.Data.Sessions;
 /// <param name="Text">What was submitted, or null if the learner revealed the answer instead.</param>
 /// <param name="Hints">How many hints came before it.</param>
 /// <param name="Confidence">The learner's confidence, if they gave it.</param>
-public sealed record CardAnswer(string? Text, int Hints = 0, Certainty? Confidence = null);
+public sealed record CardAnswer(string? Text, int Hints = 0, Confidence? Confidence = null);

@@ -16,7 +16,7 @@ public sealed class PracticeCards(ITransactionRunner transactions, TimeProvider 
 
     /// <summary>Commits an answer to a question of the bank; it may be answered any number of times.</summary>
     public Task<AnswerResult> Answer(
-        Guid user, Question question, string submitted, Certainty? confidence, CancellationToken cancel = default) =>
+        Guid user, Question question, string submitted, Confidence? confidence, CancellationToken cancel = default) =>
         Answer(user, question, new CardAnswer(submitted, Hints: 0, confidence), cancel);
 
     /// <summary>Commits an answer that may have followed hints, or was revealed.</summary>
@@ -63,7 +63,7 @@ public sealed class PracticeCards(ITransactionRunner transactions, TimeProvider 
             Try = 1,
             Response = reading.Response!,
             Score = answer.Text is null ? 0 : question.Mark(reading.Response!).Score,
-            Certainty = answer.Confidence,
+            Confidence = answer.Confidence,
             At = now.AddSeconds(-ageSeconds),
             Hints = Math.Clamp(answer.Hints, 0, PracticeSessions.MaxHints),
             TookMs = null,

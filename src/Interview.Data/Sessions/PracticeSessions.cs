@@ -40,7 +40,7 @@ public sealed class PracticeSessions(
             Quiz = Slug,
             Title = options.Title,
             Mode = QuizMode.Practice,
-            AsksCertainty = asksConfidence,
+            AsksConfidence = asksConfidence,
             StartedAt = now,
             Deadline = null,
             Wishes = options.ToJson(),

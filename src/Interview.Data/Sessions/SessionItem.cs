@@ -93,7 +93,7 @@ public sealed record SessionItem(
 /// <param name="Score">The stored points, from 0 to 1. Don't display them until the session allows.</param>
 /// <param name="Confidence">The learner's confidence, if given.</param>
 /// <param name="At">When it was committed, UTC.</param>
-public sealed record GivenAnswer(int Try, string Response, double Score, Certainty? Confidence, DateTimeOffset At)
+public sealed record GivenAnswer(int Try, string Response, double Score, Confidence? Confidence, DateTimeOffset At)
 {
     /// <summary>The number of hints that came before it.</summary>
     internal int Hints { get; init; }

@@ -41,7 +41,7 @@ internal static class SessionQueries
 
     /// <summary>Converts an attempt to what the learner sees of it.</summary>
     public static GivenAnswer ToGivenAnswer(this AttemptRow attempt) =>
-        new(attempt.Try, attempt.Response, attempt.Score, attempt.Certainty, attempt.At)
+        new(attempt.Try, attempt.Response, attempt.Score, attempt.Confidence, attempt.At)
         {
             Hints = attempt.Hints,
             Verdict = StoredVerdicts.Find(attempt),

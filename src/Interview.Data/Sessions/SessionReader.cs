@@ -26,7 +26,7 @@ internal sealed class SessionReader(
             row.Quiz,
             row.Title,
             row.Mode,
-            row.AsksCertainty,
+            row.AsksConfidence,
             row.StartedAt,
             row.Deadline,
             row.EndedAt(time.GetNow()),

@@ -21,7 +21,7 @@ internal sealed class SessionStarter(ITransactionRunner transactions, TimeProvid
             Quiz = quiz.Slug,
             Title = quiz.Title,
             Mode = mode,
-            AsksCertainty = asksConfidence,
+            AsksConfidence = asksConfidence,
             StartedAt = now,
             Deadline = mode == QuizMode.Exam ? now + quiz.TimeLimit : null,
         };

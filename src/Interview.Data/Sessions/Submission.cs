@@ -7,7 +7,7 @@ namespace Interview.Data.Sessions;
 /// <param name="Try">The one-based try number that the client expects: one more than the last it saw.</param>
 /// <param name="Text">What was submitted.</param>
 /// <param name="Confidence">The learner's confidence, or null if the session doesn't ask.</param>
-public sealed record Submission(Guid User, Guid Session, int Index, int Try, string Text, Certainty? Confidence)
+public sealed record Submission(Guid User, Guid Session, int Index, int Try, string Text, Confidence? Confidence)
 {
     /// <summary>How long after the deadline a node can still save an answer that it received in time.</summary>
     internal static TimeSpan MaxSaveDelay { get; } = TimeSpan.FromMinutes(10);

@@ -94,7 +94,12 @@ public sealed class TypedAnswers(
     /// <param name="took">The additional time spent on the question.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<SessionOutcome> Annotate(
-        Guid user, Guid session, int index, Certainty? confidence, TimeSpan took, CancellationToken cancel = default) =>
+        Guid user,
+        Guid session,
+        int index,
+        Confidence? confidence,
+        TimeSpan took,
+        CancellationToken cancel = default) =>
         saves.Run(session, SaveKind.Progress, () => transactions.Run(async db =>
         {
             if (await Find(db, user, session, index) is not var (row, item, _))
@@ -118,10 +123,10 @@ public sealed class TypedAnswers(
                 return SessionOutcome.NotAnswered;
             }
 
-            var latestConfidence = confidence ?? last.Row.Certainty;
+            var latestConfidence = confidence ?? last.Row.Confidence;
             await AttemptLog.Add(db, last.Row with
             {
-                Certainty = row.AsksCertainty ? latestConfidence : null,
+                Confidence = row.AsksConfidence ? latestConfidence : null,
                 TookMs = (int)(last.Took + took).TotalMilliseconds,
             });
             return SessionOutcome.Succeeded;
@@ -141,7 +146,7 @@ public sealed class TypedAnswers(
         var response = question.Read(text).Response ?? item.PassingCode;
         if (response is not null)
         {
-            var submission = new Submission(session.UserId, session.Id, item.Place, Try: 1, text, last?.Row.Certainty)
+            var submission = new Submission(session.UserId, session.Id, item.Place, Try: 1, text, last?.Row.Confidence)
             {
                 Took = last?.Took,
             };

@@ -24,7 +24,7 @@ internal sealed class DueReviews(DateOnly day, StudyProgress progress, Countdown
         .Select(topic => topic.Slug)
         .Where(topic => progress.Answers.GetValueOrDefault(topic) is { Last.IsTestMiss: true })
         .Where(topic => !progress.HasDeclinedReading(topic))
-        .OrderByDescending(topic => progress.Answers[topic].Last.Confidence == Certainty.High);
+        .OrderByDescending(topic => progress.Answers[topic].Last.Confidence == Confidence.High);
 
     /// <summary>Lists the topics whose last answer was missed: a test's first, and then the round's weakest.</summary>
     public IEnumerable<string> ListMissed() => ListTestMisses(progress).Union(

@@ -62,7 +62,7 @@ public readonly record struct DayAnswer(DateOnly Day, string Question, bool IsRi
     /// <summary>The misconception that a wrong answer stands for, if any.</summary>
     public string? Misconception { get; init; }
 
-    public Certainty? Confidence { get; init; }
+    public Confidence? Confidence { get; init; }
 
     /// <summary>How long it took; null if that wasn't measured.</summary>
     public TimeSpan? Took { get; init; }

@@ -5,7 +5,7 @@ namespace Interview.Practice.Learning;
 /// <param name="At">When it was answered.</param>
 /// <param name="Score">What the answer is worth after every try and hint, from 0 to 1.</param>
 /// <param name="FirstScore">The first attempt's score, from 0 to 1, which alone measures prior knowledge.</param>
-/// <param name="Certainty">How sure the learner was, or null.</param>
+/// <param name="Confidence">How sure the learner was, or null.</param>
 /// <param name="Took">The time until the first attempt, or null if it wasn't measured.</param>
 /// <param name="MovesSchedule">Whether the answer updates the review schedule. False when cramming.</param>
 public sealed record PastAnswer(
@@ -13,7 +13,7 @@ public sealed record PastAnswer(
     DateTimeOffset At,
     double Score,
     double FirstScore,
-    Certainty? Certainty = null,
+    Confidence? Confidence = null,
     TimeSpan? Took = null,
     bool MovesSchedule = true)
 {

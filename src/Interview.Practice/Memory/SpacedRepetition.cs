@@ -32,10 +32,10 @@ public sealed class SpacedRepetition
 
     /// <summary>Converts a graded answer to an FSRS recall grade.</summary>
     /// <param name="score">The plain score, from 0 to 1; under 1 something was forgotten.</param>
-    /// <param name="certainty">How sure the learner was, or null.</param>
+    /// <param name="confidence">How sure the learner was, or null.</param>
     /// <param name="tries">The one-based attempt number. Every attempt, even a wrong one, is a separate review.</param>
     /// <exception cref="ArgumentOutOfRangeException">The score or the try is outside its range.</exception>
-    internal static Recall RecallOf(double score, Certainty? certainty, int tries)
+    internal static Recall RecallOf(double score, Confidence? confidence, int tries)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(score, 0);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(score, 1);
@@ -45,7 +45,7 @@ public sealed class SpacedRepetition
             return Recall.Again;
         }
 
-        if (certainty == Certainty.High && tries == 1)
+        if (confidence == Confidence.High && tries == 1)
         {
             return Recall.Easy;
         }

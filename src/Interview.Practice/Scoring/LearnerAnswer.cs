@@ -16,7 +16,7 @@ public sealed record LearnerAnswer(string Question, AnswerKind Kind, DateTimeOff
 
     public bool IsTimed { get; init; }
 
-    public Certainty? Confidence { get; init; }
+    public Confidence? Confidence { get; init; }
 
     /// <summary>The short mock that asked it, or null if it's in the answer log.</summary>
     public InterviewDrill? Interview { get; init; }
@@ -29,7 +29,7 @@ public sealed record LearnerAnswer(string Question, AnswerKind Kind, DateTimeOff
             Sitting = answer.Session,
             ChangedAt = answer.ChangedAt,
             IsTimed = answer.IsInExam,
-            Confidence = answer.Certainty,
+            Confidence = answer.Confidence,
         };
     }
 }

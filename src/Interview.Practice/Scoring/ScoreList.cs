@@ -10,7 +10,7 @@ public sealed class ScoreList
     private Dictionary<(ScoreKind Kind, string Id), ScoreRow> _rows = [];
     private Dictionary<string, DateOnly> _lastAnsweredOn = [with(StringComparer.Ordinal)];
     private Dictionary<string, DateTimeOffset> _shownAt = [with(StringComparer.Ordinal)];
-    private Dictionary<Certainty, Score> _byConfidence = [];
+    private Dictionary<Confidence, Score> _byConfidence = [];
 
     private ScoreList()
     {
@@ -37,7 +37,7 @@ public sealed class ScoreList
     public PracticeTrend Trend { get; private set; } = new();
 
     /// <summary>The first tries at each level of confidence that the learner gave.</summary>
-    public IReadOnlyDictionary<Certainty, Score> ByConfidence => _byConfidence;
+    public IReadOnlyDictionary<Confidence, Score> ByConfidence => _byConfidence;
 
     /// <summary>The number of entries that it holds in memory.</summary>
     public int Size => _rows.Count + _lastAnsweredOn.Count + _shownAt.Count;

@@ -12,16 +12,17 @@ public abstract class AnswerLogTests(Database database)
     {
         var learner = await Learner.StartWithConfidence(database);
         var start = database.Clock.Now;
-        await learner.Answers(0, "0.5", confidence: Certainty.High);
+        await learner.Answers(0, "0.5", confidence: Confidence.High);
         database.Clock.Advance(TimeSpan.FromMinutes(1));
         await database.Sessions.Answer(
-            new Submission(learner.User, learner.Session, 1, 1, "1", Certainty.Low) { Took = TimeSpan.FromSeconds(20) },
+            new Submission(
+                learner.User, learner.Session, 1, 1, "1", Confidence.Low) { Took = TimeSpan.FromSeconds(20) },
             Learner.Cancel);
 
         var questions = (await learner.GetSession()).Items;
         Assert.Equal(
             [
-                new PastAnswer(questions[0].Question.Id, start, 0.5, 0.5, Certainty.High)
+                new PastAnswer(questions[0].Question.Id, start, 0.5, 0.5, Confidence.High)
                 {
                     Miss = ("0.5", questions[0].Question.ContentHash),
                     Quiz = "four",
@@ -29,7 +30,7 @@ public abstract class AnswerLogTests(Database database)
                     Seed = await GetSeed(0),
                 },
                 new PastAnswer(
-                    questions[1].Question.Id, start.AddMinutes(1), 1, 1, Certainty.Low, TimeSpan.FromSeconds(20))
+                    questions[1].Question.Id, start.AddMinutes(1), 1, 1, Confidence.Low, TimeSpan.FromSeconds(20))
                 {
                     Quiz = "four",
                     Session = learner.Session,

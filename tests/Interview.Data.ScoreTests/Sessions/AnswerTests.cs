@@ -96,18 +96,18 @@ public abstract class AnswerTests(Database database)
     }
 
     [Theory]
-    [InlineData((Certainty)0)]
-    [InlineData((Certainty)4)]
-    public async Task A_session_that_asks_how_sure_one_is_takes_only_its_levels(Certainty confidence)
+    [InlineData((Confidence)0)]
+    [InlineData((Confidence)4)]
+    public async Task A_session_that_asks_how_sure_one_is_takes_only_its_levels(Confidence confidence)
     {
         var learner = await Learner.StartWithConfidence(database);
 
         var without = await learner.Answers(0, "1", confidence: confidence);
-        var with = await learner.Answers(0, "1", confidence: Certainty.High);
+        var with = await learner.Answers(0, "1", confidence: Confidence.High);
 
         Assert.Equal(AnswerOutcome.Unreadable, without.Outcome);
         Assert.Contains("how sure", without.Problem, StringComparison.Ordinal);
-        Assert.Equal((AnswerOutcome.Saved, Certainty.High), (with.Outcome, with.Answer!.Confidence));
+        Assert.Equal((AnswerOutcome.Saved, Confidence.High), (with.Outcome, with.Answer!.Confidence));
     }
 
     [Fact]
@@ -125,7 +125,7 @@ public abstract class AnswerTests(Database database)
     {
         var learner = await Learner.StartPractice(database);
 
-        Assert.Null((await learner.Answers(0, "1", confidence: Certainty.Low)).Answer!.Confidence);
+        Assert.Null((await learner.Answers(0, "1", confidence: Confidence.Low)).Answer!.Confidence);
     }
 
     [Fact]

@@ -15,10 +15,10 @@ public abstract class PracticeCardTests(Database database)
         var question = SelfGraded.Ask("cards/one");
 
         await database.Cards.Answer(user, question, "0", null, Learner.Cancel);
-        var second = await database.Cards.Answer(user, question, "1", Certainty.Low, Learner.Cancel);
+        var second = await database.Cards.Answer(user, question, "1", Confidence.Low, Learner.Cancel);
 
         Assert.Equal(AnswerOutcome.Saved, second.Outcome);
-        Assert.Equal(new GivenAnswer(1, "1", 1, Certainty.Low, database.Clock.Now), second.Answer);
+        Assert.Equal(new GivenAnswer(1, "1", 1, Confidence.Low, database.Clock.Now), second.Answer);
         await using var db = database.Context();
         Assert.Equal(2, await db.Attempts.CountAsync(attempt => attempt.UserId == user, Learner.Cancel));
     }

@@ -39,7 +39,7 @@ public abstract class SessionStartTests(Database database)
             Quiz = "any",
             Title = "Any",
             Mode = QuizMode.Practice,
-            AsksCertainty = false,
+            AsksConfidence = false,
             StartedAt = database.Clock.GetUtcNow(),
             Deadline = null,
         };

@@ -47,7 +47,7 @@ public sealed class Learner
 
     public Learner With(Guid session) => new(Database, User, session);
 
-    public Task<AnswerResult> Answers(int index, string text, int attempt = 1, Certainty? confidence = null) =>
+    public Task<AnswerResult> Answers(int index, string text, int attempt = 1, Confidence? confidence = null) =>
         Database.Sessions.Answer(new Submission(User, Session, index, attempt, text, confidence), Cancel);
 
     public async Task<Session> GetSession() =>

@@ -31,14 +31,14 @@ public abstract class DraftTests(Database database)
         await Type(learner, "9", basedOn: 0);
         Assert.Equal(
             SessionOutcome.Succeeded,
-            await Answers.Annotate(learner.User, learner.Session, 0, Certainty.High, Limit, Cancel));
+            await Answers.Annotate(learner.User, learner.Session, 0, Confidence.High, Limit, Cancel));
 
         await Type(learner, Right, basedOn: 1);
         var whole = (await learner.GetSession()).Items[0];
         await Type(learner, "no idea", basedOn: 2);
         var unreadable = (await learner.GetSession()).Items[0];
 
-        Assert.Equal((1, Right, Certainty.High), (whole.Answer!.Try, whole.Answer.Response, whole.Answer.Confidence));
+        Assert.Equal((1, Right, Confidence.High), (whole.Answer!.Try, whole.Answer.Response, whole.Answer.Confidence));
         Assert.Equal((null, new UncountedText("no idea", Late: null)), (unreadable.Answer, unreadable.Uncounted));
     }
 

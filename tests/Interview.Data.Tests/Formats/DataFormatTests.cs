@@ -77,9 +77,9 @@ public abstract class DataFormatTests
 
         // From format 6 on, so does its table of confidence levels.
         var levelsShowPoints = int.Parse(format, CultureInfo.InvariantCulture) < 6;
-        var confidence = CertaintyMarking.Summarize(answers.Select(answer =>
+        var confidence = ConfidenceScoring.Summarize(answers.Select(answer =>
             (levelsShowPoints ? answer.Score : Math.Floor(answer.Score), answer.Confidence!.Value)));
-        Assert.Equal(shown.Exam.Certainty, confidence!.Levels.Select(level => string.Create(
+        Assert.Equal(shown.Exam.Confidence, confidence!.Levels.Select(level => string.Create(
             CultureInfo.InvariantCulture, $"{(int)level.Level} {level.Count} {level.Share:0.#%}")));
     }
 

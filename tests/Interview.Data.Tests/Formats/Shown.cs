@@ -41,8 +41,8 @@ public sealed record AccountShown(
 
 /// <summary>The result page of an exam.</summary>
 /// <param name="Score">The score, such as <c>4.5 of 12</c>.</param>
-/// <param name="Certainty">Each confidence level, with its answer count and proportion correct.</param>
-public sealed record ExamShown(Guid Session, string Score, ImmutableArray<string> Certainty);
+/// <param name="Confidence">Each confidence level, with its answer count and proportion correct.</param>
+public sealed record ExamShown(Guid Session, string Score, ImmutableArray<string> Confidence);
 
 /// <summary>A half-finished quiz.</summary>
 /// <param name="Number">The number of the question at which it stopped, from 1.</param>

@@ -12,7 +12,7 @@ public abstract class SettingsTests(Database database)
         Theme = Theme.Dark,
         Motion = Motion.Reduced,
         IgnoresSingleKeys = true,
-        AsksCertainty = true,
+        AsksConfidence = true,
         DesiredRetention = 0.85,
         DailyQuestions = 12,
         TimeZone = "Europe/Berlin",

@@ -23,7 +23,7 @@ internal sealed class Ada(Visitor visitor, AppProcess app)
         Theme = Theme.Dark,
         Motion = Motion.Reduced,
         IgnoresSingleKeys = true,
-        AsksCertainty = true,
+        AsksConfidence = true,
         DesiredRetention = 0.85,
         TimeZone = "Asia/Kathmandu",
         Level = InterviewLevel.Senior, // saved with the study plan

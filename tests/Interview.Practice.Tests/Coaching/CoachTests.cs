@@ -95,7 +95,7 @@ public sealed class CoachTests
         var topics = SavedSyllabus.Syllabus.Topics.Select(topic => topic.Slug).ToList();
         DayAnswer Wrong(int topic) => new(Learner.Monday, $"{topics[topic]}#0", IsRight: false) { IsInExam = true };
         _learner.Take(Wrong(30));
-        _learner.Take(Wrong(90) with { Confidence = Certainty.High });
+        _learner.Take(Wrong(90) with { Confidence = Confidence.High });
         _learner.Take(Wrong(10));
 
         Assert.Equal([topics[90], topics[10], topics[30]], _learner.On(2).TestMisses);

@@ -205,7 +205,7 @@ internal sealed partial record Invitation
         Quiz = GradedAttempts.GetQuizSlug(Row.AssessmentId),
         Title = Terms.Title,
         Mode = QuizMode.Exam,
-        AsksCertainty = false,
+        AsksConfidence = false,
         StartedAt = Now,
         Deadline = Now.AddMinutes(minutes),
     };

@@ -84,8 +84,8 @@ public sealed partial class PracticeCard(PracticeCards cards, VisitorAccounts vi
     [SupplyParameterFromForm(Name = "certainty")]
     private string? ConfidenceText { get; set; }
 
-    private Certainty? Confidence => FormText.ParseInt(ConfidenceText) is int level and >= 1 and <= 3
-        ? (Certainty)level
+    private Confidence? Confidence => FormText.ParseInt(ConfidenceText) is int level and >= 1 and <= 3
+        ? (Confidence)level
         : null;
 
     private bool SavesDraft => !_item.IsSettled && TypedAnswers.IsTyped(Question);

@@ -118,7 +118,7 @@ public sealed partial class QuestionStep(QuestionBank bank, AnswerLog log, TimeP
         }
 
         var state = await Learner.GetState();
-        _asksConfidence = state is { Settings.AsksCertainty: true };
+        _asksConfidence = state is { Settings.AsksConfidence: true };
         // The day can ask again what was answered before its plan was made.
         var isStillAsked = Topic != Question.Topic && _step is { IsDone: false };
         if (state is { HasAnswers: true } && !isStillAsked)

@@ -91,7 +91,7 @@ internal static class OfflineQuestions
         var result = await cards.AnswerOffline(
             user,
             question,
-            new CardAnswer(answer.IsRevealed ? null : text, answer.Hints, answer.Certainty),
+            new CardAnswer(answer.IsRevealed ? null : text, answer.Hints, answer.Confidence),
             new OfflineAttempt(id, previousTry, TimeSpan.FromSeconds(answer.SecondsAgo)));
         return result.Outcome switch
         {
@@ -125,5 +125,5 @@ internal sealed record OfflineAnswer(
     public bool HasReadGuide { get; init; }
 
     [JsonPropertyName("certainty")]
-    public Certainty? Certainty { get; init; }
+    public Confidence? Confidence { get; init; }
 }

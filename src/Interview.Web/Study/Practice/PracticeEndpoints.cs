@@ -45,7 +45,7 @@ internal static class PracticeEndpoints
             ReturnUrl = listUrl,
             Title = found.TopicTitle ?? "Practice",
         };
-        var asksConfidence = await learner.GetState() is { Settings.AsksCertainty: true };
+        var asksConfidence = await learner.GetState() is { Settings.AsksConfidence: true };
         var session = await picker.Start(await context.EnsureVisitor(visitors), options, asksConfidence);
         return TypedResults.LocalRedirect(session is null ? listUrl : $"/quiz/{PracticeSessions.Slug}/{session}");
     }
@@ -55,7 +55,7 @@ internal static class PracticeEndpoints
         [FromForm] FormValue[] kind,
         [FromForm] string? wish,
         [FromForm] string? length,
-        [FromForm] string? certainty,
+        [FromForm(Name = "certainty")] string? confidence,
         QuestionPicker picker,
         VisitorAccounts visitors,
         HttpContext context)
@@ -74,7 +74,7 @@ internal static class PracticeEndpoints
         }
 
         var user = await context.EnsureVisitor(visitors);
-        var session = await picker.Start(user, options, asksConfidence: certainty == "on");
+        var session = await picker.Start(user, options, asksConfidence: confidence == "on");
         if (session is null)
         {
             return RedirectToNoQuestions(options);

@@ -35,7 +35,7 @@ internal sealed class SettingsForm
             Theme = FormText.ParseEnum<Theme>(Theme) ?? before.Theme,
             Motion = Motion == nameof(Motions.Reduced) ? Motions.Reduced : Motions.System,
             IgnoresSingleKeys = Keys == "off",
-            AsksCertainty = Certainty == "on",
+            AsksConfidence = Certainty == "on",
             EmailsReviews = Emails == "on",
             Level = FormText.ParseEnum<InterviewLevel>(Level),
         };
@@ -70,7 +70,7 @@ internal sealed class SettingsForm
         ("theme", $"{settings.Theme}"),
         ("motion", $"{settings.Motion}"),
         ("keys", settings.IgnoresSingleKeys ? "off" : ""),
-        ("certainty", settings.AsksCertainty ? "on" : ""),
+        ("certainty", settings.AsksConfidence ? "on" : ""),
         ("emails", settings.EmailsReviews ? "on" : ""),
         ("level", $"{settings.Level}"),
         ("retention", ToPercent(settings.DesiredRetention).ToString(CultureInfo.InvariantCulture)),

@@ -20,7 +20,7 @@ internal static class ConfidenceText
 
         var opening = $"Of {Numbers.FormatCount(verySure.Total)} answers you were very sure of,";
         var share = (double)verySure.Correct / verySure.Total;
-        if (CalibrationLevel.Of(Certainty.High, verySure.Total, share).Verdict == CalibrationVerdict.Calibrated)
+        if (CalibrationLevel.Of(Confidence.High, verySure.Total, share).Verdict == CalibrationVerdict.Calibrated)
         {
             return $"{opening} {Numbers.FormatCount(verySure.Correct)} were correct. You can rely on it.";
         }

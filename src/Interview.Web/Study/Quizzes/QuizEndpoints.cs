@@ -40,7 +40,7 @@ internal static class QuizEndpoints
         }
 
         var quiz = isGeneratedExam ? await exams.Draw(user) : bank.FindQuiz(slug)!;
-        var asksConfidence = (await settings.Get(user)).AsksCertainty;
+        var asksConfidence = (await settings.Get(user)).AsksConfidence;
         var session = await sessions.Start(user, quiz, quizMode, asksConfidence);
         return TypedResults.LocalRedirect($"/quiz/{slug}/{session}");
     }

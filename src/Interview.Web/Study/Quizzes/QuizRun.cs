@@ -25,7 +25,7 @@ public sealed partial class QuizRun(
     public string Draft { get; private set; } = GetDraft(session.Mode, session.Items[session.Position]);
 
     /// <summary>How sure the learner is of the draft, or null.</summary>
-    public Certainty? Confidence { get; private set; } = session.Items[session.Position].Answer?.Confidence;
+    public Confidence? Confidence { get; private set; } = session.Items[session.Position].Answer?.Confidence;
 
     /// <summary>The status message for the last action, if any.</summary>
     public QuizNotice? Notice
@@ -108,7 +108,7 @@ public sealed partial class QuizRun(
     });
 
     /// <summary>Sets the learner's confidence. An exam saves it with the answer.</summary>
-    internal Task SetConfidence(int index, Certainty confidence) => EnqueueAnswer(index, async () =>
+    internal Task SetConfidence(int index, Confidence confidence) => EnqueueAnswer(index, async () =>
     {
         Confidence = confidence;
         if (IsTypingExam)

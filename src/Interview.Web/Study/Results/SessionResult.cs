@@ -34,7 +34,7 @@ public sealed class SessionResult(Session session)
     public ILookup<string, SessionItem> Sections => _items.ToLookup(item => item.SectionTitle, StringComparer.Ordinal);
 
     /// <summary>The confidence statistics, or null if confidence wasn't asked or nothing was answered.</summary>
-    public CertaintySummary? Confidence => CertaintyMarking.Summarize(
+    public ConfidenceSummary? Confidence => ConfidenceScoring.Summarize(
         from item in _items
         let confidence = item.CountedAnswer?.Confidence
         where confidence is not null

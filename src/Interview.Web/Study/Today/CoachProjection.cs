@@ -98,7 +98,7 @@ internal sealed class CoachProjection(QuestionBank bank, SpokenQuestions spoken,
             GuessChance = question is null ? null : QuestionKinds.Get(question).ComputeGuessChance(question),
             IsHinted = answer.IsHinted,
             Misconception = FindMisconception(answer),
-            Confidence = answer.Certainty,
+            Confidence = answer.Confidence,
             Took = answer.Took,
         };
     }

@@ -91,7 +91,7 @@ internal sealed class DayNavigator(
             return null;
         }
 
-        var started = await picker.Start(day.User, options, day.Learner.Settings.AsksCertainty);
+        var started = await picker.Start(day.User, options, day.Learner.Settings.AsksConfidence);
         return started is null ? null : $"/quiz/{PracticeSessions.Slug}/{started}";
     }
 

@@ -124,7 +124,7 @@ public sealed class TimedRunTests
     }
 
     [Fact]
-    public void Messages_that_are_lost_with_certainty_never_arrive()
+    public void Messages_that_are_lost_with_confidence_never_arrive()
     {
         var run = new TimedRun<int, Ball>(new PingPongNode(), new TimedOptions(2) { DropProbability = 1 }, seed: 1);
         run.RunUntil(Second);

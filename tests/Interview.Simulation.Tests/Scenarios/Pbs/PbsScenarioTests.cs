@@ -75,7 +75,7 @@ public sealed class PbsScenarioTests
     [InlineData("spreads=on&read-delay=1000",
         "99.997% of the reads return the newest version, and the target is 99.9%.")]
     [InlineData("w=2&r=2", "W + R = 4, more than N = 3: every read sees the latest write.")]
-    public void A_chance_short_of_certainty_is_never_called_100_percent(string query, string reason) =>
+    public void A_chance_short_of_confidence_is_never_called_100_percent(string query, string reason) =>
         Assert.Equal(reason, Ran.Scenario("pbs", query).Verdicts.Single().Reason);
 
     [Fact]

@@ -149,7 +149,7 @@ public sealed class OfflineAnswerTests(AppWithClock app) : PlanTest(app)
             {
                 "hint" => practice.RecordHint(user, session, 0, Cancel),
                 "reveal" => practice.Reveal(user, session, item, Cancel),
-                _ => sessions.Answer(new(user, session, 0, ++tries, response, Certainty.High), Cancel),
+                _ => sessions.Answer(new(user, session, 0, ++tries, response, Confidence.High), Cancel),
             };
             await saved;
         }
@@ -164,7 +164,7 @@ public sealed class OfflineAnswerTests(AppWithClock app) : PlanTest(app)
             answer["secondsAgo"] = 0; // after the plan was made
             answer["hints"] = steps.Take(index).Count(earlier => earlier == "hint");
             answer["isRevealed"] = step == "reveal";
-            answer["certainty"] = step == "reveal" ? null : Certainty.High;
+            answer["certainty"] = step == "reveal" ? null : Confidence.High;
             answer["previousTry"] = id?.ToString("n");
             id = Guid.NewGuid();
             Assert.Equal(HttpStatusCode.NoContent, await Put(id.Value, answer));

@@ -115,7 +115,7 @@ internal sealed class Student(IServiceProvider services, Guid user)
         foreach (var item in session.Items.SkipLast(blank))
         {
             OnAnswer(item.Question, item.Index >= wrong, session);
-            await Answer(session, item, item.Index >= wrong, item.Index == 0 ? Certainty.High : Certainty.Low);
+            await Answer(session, item, item.Index >= wrong, item.Index == 0 ? Confidence.High : Confidence.Low);
         }
 
         await _sessions.Finish(user, session.Id, Cancel);
@@ -131,7 +131,7 @@ internal sealed class Student(IServiceProvider services, Guid user)
 
     private static Guid IdOf(string address) => Guid.Parse(address.Split('/')[^1]);
 
-    private async Task Answer(Session session, SessionItem item, bool isRight, Certainty? confidence = null)
+    private async Task Answer(Session session, SessionItem item, bool isRight, Confidence? confidence = null)
     {
         var attempt = (item.Answer?.Try ?? 0) + 1;
         var result = await _sessions.Answer(

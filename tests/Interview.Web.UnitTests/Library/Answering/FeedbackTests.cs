@@ -120,9 +120,9 @@ public sealed class FeedbackTests : ReadPage
     [Fact]
     public void Confidence_has_three_levels_and_tells_which_one_is_picked()
     {
-        Certainty? said = null;
+        Confidence? said = null;
         var input = Render<ConfidenceInput>(it => it
-            .Add(shown => shown.Value, Certainty.Low)
+            .Add(shown => shown.Value, Confidence.Low)
             .Add(shown => shown.ValueChanged, level => said = level));
 
         var labels = input.FindAll("label").Select(label => label.TextContent.Trim());
@@ -131,7 +131,7 @@ public sealed class FeedbackTests : ReadPage
 
         input.FindAll("input")[2].Change(true);
 
-        Assert.Equal(Certainty.High, said);
+        Assert.Equal(Confidence.High, said);
     }
 
     private IRenderedComponent<AnswerPanel> Show(Question question, params string[] tries)

@@ -11,10 +11,10 @@ public sealed class ResultTests : ReadPage
     // Scores (right, wrong) by confidence: low (1, 0), middle (2, -2), high (3, -6). With one of two answers right, any
     // single level averages at most 0.5. The bonus is a tenth of the difference.
     [Theory]
-    [InlineData(Certainty.High, Certainty.Low, "with the bonus, 60%.")] // 1.5 on average
-    [InlineData(Certainty.Low, Certainty.High, "after the penalty, 20%.")] // -2.5
-    [InlineData(Certainty.High, Certainty.Middle, "changes nothing.")] // 0.5
-    public void Knowing_what_one_knows_is_a_second_figure(Certainty ofRight, Certainty ofWrong, string says)
+    [InlineData(Confidence.High, Confidence.Low, "with the bonus, 60%.")] // 1.5 on average
+    [InlineData(Confidence.Low, Confidence.High, "after the penalty, 20%.")] // -2.5
+    [InlineData(Confidence.High, Confidence.Middle, "changes nothing.")] // 0.5
+    public void Knowing_what_one_knows_is_a_second_figure(Confidence ofRight, Confidence ofWrong, string says)
     {
         var calibration = Show((1, ofRight), (0, ofWrong));
 
@@ -25,7 +25,7 @@ public sealed class ResultTests : ReadPage
     [Fact]
     public void Each_level_says_how_its_answers_compare_with_what_it_pays_for()
     {
-        var calibration = Show((1, Certainty.Low), (0, Certainty.High), (0, Certainty.High));
+        var calibration = Show((1, Confidence.Low), (0, Confidence.High), (0, Confidence.High));
 
         Assert.Equal(
             [
@@ -48,6 +48,6 @@ public sealed class ResultTests : ReadPage
     public void A_blank_is_not_a_mistake(QuizMode mode) =>
         Assert.Single(new SessionResult(Sessions.Of(mode, 1, 0, null)).MissedIds);
 
-    private IRenderedComponent<CalibrationReport> Show(params (double Score, Certainty Level)[] answers) =>
-        Render<CalibrationReport>(it => it.Add(shown => shown.Summary, CertaintyMarking.Summarize(answers)!));
+    private IRenderedComponent<CalibrationReport> Show(params (double Score, Confidence Level)[] answers) =>
+        Render<CalibrationReport>(it => it.Add(shown => shown.Summary, ConfidenceScoring.Summarize(answers)!));
 }

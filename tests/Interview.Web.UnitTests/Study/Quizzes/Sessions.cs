@@ -24,7 +24,7 @@ internal static class Sessions
         Position: 0,
         [.. scores.Index().Select(item => Item(item.Index, item.Item))]);
 
-    public static SessionItem Item(int index, double? score, Certainty? confidence = null) => new(
+    public static SessionItem Item(int index, double? score, Confidence? confidence = null) => new(
         index,
         "A",
         "Quorums",

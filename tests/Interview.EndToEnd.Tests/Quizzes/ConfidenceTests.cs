@@ -5,7 +5,7 @@ using Interview.EndToEnd.Tests.Pages;
 
 namespace Interview.EndToEnd.Tests.Quizzes;
 
-public sealed class CertaintyTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
+public sealed class ConfidenceTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
 {
     [Fact]
     public async Task A_practice_with_confidence_shows_the_calibration_at_the_end()

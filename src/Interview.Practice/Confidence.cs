@@ -1,7 +1,7 @@
 namespace Interview.Practice;
 
 /// <summary>How sure a learner is of an answer.</summary>
-public enum Certainty
+public enum Confidence
 {
     /// <summary>Unsure. Scores best when the probability of being correct is under 67%.</summary>
     Low = 1,

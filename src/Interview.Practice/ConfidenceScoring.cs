@@ -7,7 +7,7 @@ namespace Interview.Practice;
 /// A. R. Gardner-Medwin, "Confidence assessment in the teaching of basic science", ALT-J 3(1), 1995; marks and
 /// summary as in Moodle's question engine. The plain score stays as it is: this is a second figure beside it.
 /// </remarks>
-public static class CertaintyMarking
+public static class ConfidenceScoring
 {
     /// <summary>The maximum score that counts as wrong.</summary>
     private const double MaxWrongScore = 0.0000005;
@@ -18,7 +18,7 @@ public static class CertaintyMarking
     /// <param name="fraction">The plain score, from -1 to 1; up to 0.0000005 it is wrong.</param>
     /// <param name="level">How sure the learner was.</param>
     /// <exception cref="ArgumentOutOfRangeException">The score is outside its range, or the level unknown.</exception>
-    internal static double Mark(double fraction, Certainty level)
+    internal static double Score(double fraction, Confidence level)
     {
         if (fraction is not (>= -1 and <= 1))
         {
@@ -27,15 +27,15 @@ public static class CertaintyMarking
 
         var (right, wrong) = level switch
         {
-            Certainty.Low => (1, 0),
-            Certainty.Middle => (2, -2),
-            Certainty.High => (3, -6),
+            Confidence.Low => (1, 0),
+            Confidence.Middle => (2, -2),
+            Confidence.High => (3, -6),
             _ => throw new ArgumentOutOfRangeException(nameof(level), level, "Must be 1, 2 or 3."),
         };
         return fraction <= MaxWrongScore ? wrong : right * fraction;
     }
 
-    /// <summary>Returns the best average mark, at most 3, from using one certainty level throughout.</summary>
+    /// <summary>Returns the best average mark, at most 3, from using one confidence level throughout.</summary>
     /// <param name="accuracy">The average plain score, from -1 to 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">The accuracy is outside its range.</exception>
     internal static double Expected(double accuracy)
@@ -60,7 +60,7 @@ public static class CertaintyMarking
     /// <summary>Summarizes equally weighted answers, or returns null if there are none.</summary>
     /// <param name="answers">The plain score of each answer, from -1 to 1, and how sure the learner was.</param>
     /// <exception cref="ArgumentOutOfRangeException">A score is outside its range, or a level unknown.</exception>
-    public static CertaintySummary? Summarize(IEnumerable<(double Fraction, Certainty Level)> answers)
+    public static ConfidenceSummary? Summarize(IEnumerable<(double Fraction, Confidence Level)> answers)
     {
         var all = answers.ToImmutableArray();
         if (all.IsEmpty)
@@ -68,13 +68,13 @@ public static class CertaintyMarking
             return null;
         }
 
-        var average = all.Average(answer => Mark(answer.Fraction, answer.Level));
+        var average = all.Average(answer => Score(answer.Fraction, answer.Level));
         var accuracy = all.Average(answer => answer.Fraction);
         var levels = all
             .GroupBy(answer => answer.Level)
             .OrderBy(group => group.Key)
             .Select(group => CalibrationLevel.Of(group.Key, group.Count(), group.Average(answer => answer.Fraction)));
-        return new CertaintySummary(
+        return new ConfidenceSummary(
             all.Length, accuracy, average, Expected(accuracy), Bonus(average, accuracy), [.. levels]);
     }
 }
