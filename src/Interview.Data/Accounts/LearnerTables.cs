@@ -74,7 +74,7 @@ internal static class LearnerTables
         new LearnerTable<ShortInterviewRow>(
             "short interviews",
             ShortInterviews.Query,
-            row => new { row.Topic, row.Number, row.Answers, row.Curveball, row.FinishedOn, row.ChangedAt }),
+            row => new { row.Topic, row.Number, row.Answers, Curveball = row.Drill, row.FinishedOn, row.ChangedAt }),
         new LearnerTable<TakeRow>(
             "takes",
             Takes.Query,

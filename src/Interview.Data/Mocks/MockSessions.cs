@@ -85,7 +85,7 @@ public sealed class MockSessions(
         return session with
         {
             OtherRounds = await MockSessionStore.ListOtherRounds(db, person, session.Mock, id, cancel),
-            SeenDrills = [.. interviews.Select(interview => interview.Curveball).OfType<SeenDrill>()],
+            SeenDrills = [.. interviews.Select(interview => interview.Drill).OfType<SeenDrill>()],
         };
     }
 

@@ -16,7 +16,7 @@ public sealed record ShortInterview(string Topic, int Number)
 
     /// <summary>The drill, once its result has been shown.</summary>
     [JsonPropertyName("Curveball")]
-    public SeenDrill? Curveball { get; init; }
+    public SeenDrill? Drill { get; init; }
 
     /// <summary>The study day on which it ended.</summary>
     public DateOnly? FinishedOn { get; init; }

@@ -53,7 +53,7 @@ public sealed class ShortInterviews(IDbContextFactory<InterviewDb> contexts)
     internal static ShortInterview ToInterview(ShortInterviewRow row) => new(row.Topic, row.Number)
     {
         Answers = JsonSerializer.Deserialize<ImmutableArray<ShortInterviewAnswer>>(row.Answers, JsonOptions),
-        Curveball = JsonSerializer.Deserialize<SeenDrill>(row.Curveball ?? "null", JsonOptions),
+        Drill = JsonSerializer.Deserialize<SeenDrill>(row.Drill ?? "null", JsonOptions),
         FinishedOn = row.FinishedOn,
         ChangedAt = row.ChangedAt,
         Report = row.Report is null ? null : FrozenReport.Deserialize(row.Report),

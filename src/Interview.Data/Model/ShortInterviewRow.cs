@@ -21,7 +21,7 @@ internal sealed record ShortInterviewRow
 
     /// <summary>The drill as JSON, or null until its result has been shown.</summary>
     [Column("curveball")]
-    public required string? Curveball { get; init; }
+    public required string? Drill { get; init; }
 
     public required DateOnly? FinishedOn { get; init; }
 

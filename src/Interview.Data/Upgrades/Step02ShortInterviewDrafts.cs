@@ -46,7 +46,7 @@ internal sealed class Step02ShortInterviewDrafts : IUpgradeStep
         Topic = interview.Topic,
         Number = interview.Number,
         Answers = JsonSerializer.Serialize(interview.Answers, ShortInterviews.JsonOptions),
-        Curveball = interview.Curveball is { } drill ? JsonSerializer.Serialize(drill) : null,
+        Drill = interview.Drill is { } drill ? JsonSerializer.Serialize(drill) : null,
         FinishedOn = interview.FinishedOn,
         Version = 1,
         ChangedAt = changedAt,

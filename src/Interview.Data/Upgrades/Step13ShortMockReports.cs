@@ -68,7 +68,7 @@ internal sealed class Step13ShortMockReports(
             ShortInterviewStep.Check => ListCheckLines(answer, check),
             ShortInterviewStep.FollowUp => [new("", answer.Subject.Trim('"')), new("You", answer.Text)],
             ShortInterviewStep.Prediction =>
-                [new("", $"{interview.Curveball?.Question.Trim('"')} {answer.Subject}"), ToResult(answer, answer.Text)],
+                [new("", $"{interview.Drill?.Question.Trim('"')} {answer.Subject}"), ToResult(answer, answer.Text)],
             ShortInterviewStep.Fix => [new("", "How would you fix it?"), ToResult(answer, answer.Text)],
             _ => [new("By your own account", answer.Text)],
         };

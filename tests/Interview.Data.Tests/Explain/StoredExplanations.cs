@@ -21,7 +21,7 @@ internal static class StoredExplanations
             Topic = "a/b",
             Number = 0,
             Answers = $$"""[{"Step":"Opening","Subject":"a/b","Text":"{{text}}"}]""",
-            Curveball = null,
+            Drill = null,
             FinishedOn = isFinished ? SampleTake.Day : null,
             Version = 1,
             ChangedAt = database.Clock.GetUtcNow(),

@@ -208,7 +208,7 @@ public abstract class DataFormatTests
             [("replication/lag", 1, false), ("replication/quorum", 7, true)],
             interviews.Select(item => (item.Topic, item.Answers.Length, item.FinishedOn is not null)));
         Assert.All(interviews, item => Assert.Equal("Write to two, and read from two.", item.Answers[0].Text));
-        Assert.NotNull(interviews[1].Curveball);
+        Assert.NotNull(interviews[1].Drill);
         Assert.Equal(
             ["Opening question", "Short question", "Follow-up", "Drill"],
             interviews[1].Report!.Sections.Select(section => section.Title));

@@ -127,7 +127,7 @@ internal sealed class StageSections(OldRound round, RoundReview? review)
         }
 
         yield return new FrozenLine("The drill", prompt.Question.Trim('"'));
-        if (review?.Curveballs.FirstOrDefault(graded => graded.Number == number) is { } drill)
+        if (review?.Drills.FirstOrDefault(graded => graded.Number == number) is { } drill)
         {
             yield return new FrozenLine(FormatGrade(drill.Cause is not null), "Cause");
             yield return new FrozenLine(FormatGrade(drill.Fix is not null), "Fix");

@@ -50,11 +50,11 @@ internal static class ScoreListExtensions
             }
 
             var at = answer.At ?? new DateTimeOffset(day.Value, TimeOnly.MinValue, TimeSpan.Zero);
-            var title = $"{answer.Step}: {interview.Curveball?.Question.Trim('"') ?? answer.Subject}";
+            var title = $"{answer.Step}: {interview.Drill?.Question.Trim('"') ?? answer.Subject}";
 
             // A drill has several predictions, but always the same fix.
             var variant = answer.Step == ShortInterviewStep.Prediction ? answer.Subject : "";
-            var id = $"{interview.Curveball?.Mock} {title} {variant}";
+            var id = $"{interview.Drill?.Mock} {title} {variant}";
             yield return new LearnerAnswer(id, AnswerKind.Question, at, day.Value, !answer.IsMissed)
             {
                 Interview = new InterviewDrill(interview.Topic, interview.Number, title),

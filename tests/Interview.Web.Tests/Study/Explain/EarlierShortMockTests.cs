@@ -58,7 +58,7 @@ public sealed class EarlierShortMockTests(AppWithClock app) : PlanTest(app)
             Topic = "replication/quorum",
             Number = 0,
             Answers = Answers,
-            Curveball = null,
+            Drill = null,
             FinishedOn = App.Today,
             Version = 1,
             ChangedAt = App.Clock.GetUtcNow(),

@@ -9,7 +9,7 @@ internal static class AssistantMarks
 {
     public static RoundReview ToReview(OldRound round, OldReviewLog log)
     {
-        var review = new RoundReview(Points: [], Flags: [], Dives: [], Curveballs: [])
+        var review = new RoundReview(Points: [], Flags: [], Dives: [], Drills: [])
         {
             Tests = [.. TestedAnswer.ListForDrills(round)],
         };

@@ -8,12 +8,12 @@ namespace Interview.Data.Upgrades.FrozenReports.Grading;
 /// <param name="Points">The points of the rubric that the round could show, in order.</param>
 /// <param name="Flags">The red flags that the interviewer raised.</param>
 /// <param name="Dives">The deep dives that count.</param>
-/// <param name="Curveballs">The drills of a legacy round.</param>
+/// <param name="Drills">The drills of a legacy round.</param>
 internal sealed record RoundReview(
     ImmutableArray<GradedPoint> Points,
     ImmutableArray<GradedFlag> Flags,
     ImmutableArray<GradedDive> Dives,
-    ImmutableArray<GradedDrill> Curveballs)
+    ImmutableArray<GradedDrill> Drills)
 {
     /// <summary>The estimates, predictions, and fixes that the app graded.</summary>
     public ImmutableArray<TestedAnswer> Tests { get; init; } = [];
