@@ -108,7 +108,7 @@ public static class DataServices
         .AddSingleton<MockDocuments>()
         .AddSingleton<MockShareLinks>()
         .AddSingleton<MockSummaries>()
-        .AddSingleton<ShortInterviews>()
+        .AddSingleton<ShortMocks>()
         .AddSingleton<Takes>()
         .AddSingleton<OperatingData>()
         .AddSingleton<SiteStates>()

@@ -15,7 +15,7 @@ public sealed class DeletionLogTests
         "Scorecards.cs",
 
         // These convert the rows of earlier releases.
-        "Format8Test.cs", "Step01NumericAnswers.cs", "Step02ShortInterviewDrafts.cs", "Step12CandidateRooms.cs",
+        "Format8Test.cs", "Step01NumericAnswers.cs", "Step02ShortMockDrafts.cs", "Step12CandidateRooms.cs",
 
         // These undo an import, which is an edit like any other that a restore takes back.
         "ItemImports.cs", "SetImports.cs",

@@ -48,7 +48,7 @@ internal static class LearnerMerge
             await table.Move(db, visitor, account);
         }
 
-        await ShortInterviews.Renumber(db, account);
+        await ShortMocks.Renumber(db, account);
         await Takes.Recount(db, account);
     }
 

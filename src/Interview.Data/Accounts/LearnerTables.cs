@@ -71,9 +71,9 @@ internal static class LearnerTables
             "drafts",
             (db, learner) => db.Drafts.Where(row => row.UserId == learner),
             row => new { row.Name, row.Text, row.ChangedAt }),
-        new LearnerTable<ShortInterviewRow>(
+        new LearnerTable<ShortMockRow>(
             "short interviews",
-            ShortInterviews.Query,
+            ShortMocks.Query,
             row => new { row.Topic, row.Number, row.Answers, Curveball = row.Drill, row.FinishedOn, row.ChangedAt }),
         new LearnerTable<TakeRow>(
             "takes",

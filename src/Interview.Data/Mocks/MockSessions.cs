@@ -81,7 +81,7 @@ public sealed class MockSessions(
             return session;
         }
 
-        var interviews = await ShortInterviews.Load(db, person, cancel);
+        var interviews = await ShortMocks.Load(db, person, cancel);
         return session with
         {
             OtherRounds = await MockSessionStore.ListOtherRounds(db, person, session.Mock, id, cancel),

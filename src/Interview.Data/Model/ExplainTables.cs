@@ -11,7 +11,7 @@ internal static class ExplainTables
         takes.HasOne<UserRow>().WithMany().HasForeignKey(row => row.UserId).OnDelete(DeleteBehavior.Cascade);
         takes.HasIndex(row => new { row.UserId, row.Topic });
 
-        var interviews = modelBuilder.Entity<ShortInterviewRow>();
+        var interviews = modelBuilder.Entity<ShortMockRow>();
         interviews.HasOne<UserRow>().WithMany().HasForeignKey(row => row.UserId).OnDelete(DeleteBehavior.Cascade);
         interviews.HasIndex(row => new { row.UserId, row.Topic, row.Number });
     }

@@ -30,7 +30,7 @@ public abstract class InterviewDb(DbContextOptions options) : DbContext(options)
 
     internal DbSet<DraftRow> Drafts => Set<DraftRow>();
 
-    internal DbSet<ShortInterviewRow> ShortInterviews => Set<ShortInterviewRow>();
+    internal DbSet<ShortMockRow> ShortMocks => Set<ShortMockRow>();
 
     internal DbSet<TakeRow> Takes => Set<TakeRow>();
 

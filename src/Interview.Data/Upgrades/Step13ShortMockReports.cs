@@ -15,21 +15,21 @@ internal sealed class Step13ShortMockReports(
 {
     public async Task Run(InterviewDb db, CancellationToken cancel)
     {
-        var ids = await db.ShortInterviews.Where(row => row.Report == null).Select(row => row.Id).ToListAsync(cancel);
+        var ids = await db.ShortMocks.Where(row => row.Report == null).Select(row => row.Id).ToListAsync(cancel);
         foreach (var id in ids)
         {
             await Conversion.Run(db, log, id, () => Freeze(db, id, cancel), cancel);
         }
     }
 
-    private static FrozenLine ToResult(ShortInterviewAnswer answer, string text) =>
+    private static FrozenLine ToResult(ShortMockAnswer answer, string text) =>
         new($"Your answer ({(answer.IsMissed ? "a mistake" : "correct")})", text);
 
     private async Task Freeze(InterviewDb db, Guid id, CancellationToken cancel)
     {
-        var query = db.ShortInterviews.Where(row => row.Id == id);
-        var interview = ShortInterviews.ToInterview(await query.SingleAsync(cancel));
-        var hash = interview.Answers.FirstOrDefault(answer => answer.Step == ShortInterviewStep.Check)?.Subject;
+        var query = db.ShortMocks.Where(row => row.Id == id);
+        var interview = ShortMocks.ToInterview(await query.SingleAsync(cancel));
+        var hash = interview.Answers.FirstOrDefault(answer => answer.Step == ShortMockStep.Check)?.Subject;
         var stored = await db.Contents.SingleOrDefaultAsync(row => row.Hash == hash, cancel);
         var check = stored is null ? null : snapshots.Restore(stored);
         var sections = interview.Answers
@@ -41,15 +41,15 @@ internal sealed class Step13ShortMockReports(
         await query.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Report, report), cancel);
     }
 
-    private static string GetTitle(ShortInterviewStep step) => step switch
+    private static string GetTitle(ShortMockStep step) => step switch
     {
-        ShortInterviewStep.Opening or ShortInterviewStep.OpeningRating => "Opening question",
-        ShortInterviewStep.Check => "Short question",
-        ShortInterviewStep.FollowUp or ShortInterviewStep.FollowUpRating => "Follow-up",
+        ShortMockStep.Opening or ShortMockStep.OpeningRating => "Opening question",
+        ShortMockStep.Check => "Short question",
+        ShortMockStep.FollowUp or ShortMockStep.FollowUpRating => "Follow-up",
         _ => "Drill",
     };
 
-    private static FrozenLine[] ListCheckLines(ShortInterviewAnswer answer, Question? check)
+    private static FrozenLine[] ListCheckLines(ShortMockAnswer answer, Question? check)
     {
         if (check is null or UnreadableQuestion)
         {
@@ -61,15 +61,15 @@ internal sealed class Step13ShortMockReports(
         return [new("", check.Prompt.Plain), ToResult(answer, given), key];
     }
 
-    private FrozenLine[] ListLines(ShortInterview interview, ShortInterviewAnswer answer, Question? check) =>
+    private FrozenLine[] ListLines(ShortMock interview, ShortMockAnswer answer, Question? check) =>
         answer.Step switch
         {
-            ShortInterviewStep.Opening => [new("", FindOpening(answer.Subject)), new("You", answer.Text)],
-            ShortInterviewStep.Check => ListCheckLines(answer, check),
-            ShortInterviewStep.FollowUp => [new("", answer.Subject.Trim('"')), new("You", answer.Text)],
-            ShortInterviewStep.Prediction =>
+            ShortMockStep.Opening => [new("", FindOpening(answer.Subject)), new("You", answer.Text)],
+            ShortMockStep.Check => ListCheckLines(answer, check),
+            ShortMockStep.FollowUp => [new("", answer.Subject.Trim('"')), new("You", answer.Text)],
+            ShortMockStep.Prediction =>
                 [new("", $"{interview.Drill?.Question.Trim('"')} {answer.Subject}"), ToResult(answer, answer.Text)],
-            ShortInterviewStep.Fix => [new("", "How would you fix it?"), ToResult(answer, answer.Text)],
+            ShortMockStep.Fix => [new("", "How would you fix it?"), ToResult(answer, answer.Text)],
             _ => [new("By your own account", answer.Text)],
         };
 

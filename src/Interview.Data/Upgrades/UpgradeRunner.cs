@@ -14,7 +14,7 @@ internal sealed partial class UpgradeRunner(IServiceProvider services, ILogger<U
     public static readonly IReadOnlyList<(int Number, Type Type)> Steps =
     [
         (1, typeof(Step01NumericAnswers)),
-        (2, typeof(Step02ShortInterviewDrafts)),
+        (2, typeof(Step02ShortMockDrafts)),
         (3, typeof(Step03InterviewPanels)),
         (4, typeof(Step04InterviewDecisions)),
         (5, typeof(Step05SwappedAnswers)),

@@ -25,7 +25,7 @@ public sealed class VisitorHistories(
                 Answers = db.Attempts.Count(row => row.UserId == user.Id && row.Try == 1)
                     + db.Takes.Count(row => row.UserId == user.Id),
                 Mocks = db.MockSessions.Count(row => row.CandidateId == user.Id && row.InviteKey == null)
-                    + db.ShortInterviews.Count(row => row.UserId == user.Id),
+                    + db.ShortMocks.Count(row => row.UserId == user.Id),
             })
             .OrderByDescending(user => user.Answers).ThenByDescending(user => user.Mocks).ThenBy(user => user.Id)
             .Take(MaxListed)
@@ -71,7 +71,7 @@ public sealed class VisitorHistories(
             session => session.UserId == user.Id && session.Quiz.StartsWith(GradedAttempts.QuizSlugPrefix)))
         .Where(user => db.Attempts.Any(row => row.UserId == user.Id)
             || db.MockSessions.Any(row => row.CandidateId == user.Id && row.InviteKey == null)
-            || db.ShortInterviews.Any(row => row.UserId == user.Id)
+            || db.ShortMocks.Any(row => row.UserId == user.Id)
             || db.Takes.Any(row => row.UserId == user.Id)
             || db.StudyPlans.Any(row => row.UserId == user.Id)
             || db.KeptItems.Any(row => row.UserId == user.Id)
@@ -81,7 +81,7 @@ public sealed class VisitorHistories(
         db.Users.Where(row => row.Id == user).Select(row => row.CreatedAt)
             .Concat(db.Attempts.Where(row => row.UserId == user).Select(row => row.At))
             .Concat(db.MockSessions.Where(row => row.CandidateId == user).Select(row => row.CreatedAt))
-            .Concat(db.ShortInterviews.Where(row => row.UserId == user).Select(row => row.ChangedAt))
+            .Concat(db.ShortMocks.Where(row => row.UserId == user).Select(row => row.ChangedAt))
             .Concat(db.Takes.Where(row => row.UserId == user).Select(row => row.At))
             .Concat(db.StudyPlans.Where(row => row.UserId == user).Select(row => row.StartedAt))
             .Concat(db.KeptItems.Where(row => row.UserId == user).Select(row => row.ChangedAt))

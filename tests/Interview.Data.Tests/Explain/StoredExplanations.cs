@@ -14,7 +14,7 @@ internal static class StoredExplanations
     public static async Task AddShortMock(this Database database, Guid user, string text, bool isFinished = true)
     {
         await using var db = database.Context();
-        db.ShortInterviews.Add(new ShortInterviewRow
+        db.ShortMocks.Add(new ShortMockRow
         {
             Id = Guid.NewGuid(),
             UserId = user,

@@ -200,9 +200,9 @@ public abstract class DataFormatTests
     {
         await using var database = await Open(new("5"));
         await using var db = database.Context();
-        var visitor = await db.ShortInterviews.Select(row => row.UserId).Distinct().SingleAsync(Cancel);
+        var visitor = await db.ShortMocks.Select(row => row.UserId).Distinct().SingleAsync(Cancel);
 
-        var interviews = await database.Services.GetRequiredService<ShortInterviews>().ListForUser(visitor, Cancel);
+        var interviews = await database.Services.GetRequiredService<ShortMocks>().ListForUser(visitor, Cancel);
 
         Assert.Equal(
             [("replication/lag", 1, false), ("replication/quorum", 7, true)],

@@ -35,7 +35,7 @@ public sealed class StoredNameTests
         ("practice", typeof(PracticeOptions)),
         ("scorecard", typeof(Scorecard)),
         ("set", typeof(SetSnapshot)),
-        ("short mock", typeof(ShortInterview)),
+        ("short mock", typeof(ShortMock)),
         ("update request", typeof(SetUpdateRequest)),
         ("version map", typeof(VersionMap)),
     ];

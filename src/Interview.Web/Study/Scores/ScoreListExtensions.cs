@@ -18,7 +18,7 @@ internal static class ScoreListExtensions
 
     /// <summary>Adds the drills of short mocks. Their short questions are in the answer log.</summary>
     public static ScoreList Add(
-        this ScoreList scores, IEnumerable<ShortInterview> interviews, Func<DateTimeOffset, DateOnly> dayOf) =>
+        this ScoreList scores, IEnumerable<ShortMock> interviews, Func<DateTimeOffset, DateOnly> dayOf) =>
         scores.Add(interviews.SelectMany(interview => ListDrillAnswers(interview, dayOf)), sittings: []);
 
     private static Sitting ToSitting(LoggedSitting logged, QuestionBank bank)
@@ -36,10 +36,10 @@ internal static class ScoreListExtensions
     }
 
     private static IEnumerable<LearnerAnswer> ListDrillAnswers(
-        ShortInterview interview, Func<DateTimeOffset, DateOnly> dayOf)
+        ShortMock interview, Func<DateTimeOffset, DateOnly> dayOf)
     {
         var answers = interview.Answers.Where(
-            answer => answer.Step is ShortInterviewStep.Prediction or ShortInterviewStep.Fix);
+            answer => answer.Step is ShortMockStep.Prediction or ShortMockStep.Fix);
         foreach (var answer in answers)
         {
             // Earlier releases stored only the day on which an interview ended.
@@ -53,7 +53,7 @@ internal static class ScoreListExtensions
             var title = $"{answer.Step}: {interview.Drill?.Question.Trim('"') ?? answer.Subject}";
 
             // A drill has several predictions, but always the same fix.
-            var variant = answer.Step == ShortInterviewStep.Prediction ? answer.Subject : "";
+            var variant = answer.Step == ShortMockStep.Prediction ? answer.Subject : "";
             var id = $"{interview.Drill?.Mock} {title} {variant}";
             yield return new LearnerAnswer(id, AnswerKind.Question, at, day.Value, !answer.IsMissed)
             {

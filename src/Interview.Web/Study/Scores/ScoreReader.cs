@@ -12,7 +12,7 @@ namespace Interview.Web.Study.Scores;
 
 /// <summary>Loads a learner's whole list of scores, and the first tries behind its rows.</summary>
 internal sealed class ScoreReader(
-    QuestionBank bank, AnswerLog log, ShortInterviews interviews, SavedItemStore savedItems, MockScoreReader mocks)
+    QuestionBank bank, AnswerLog log, ShortMocks interviews, SavedItemStore savedItems, MockScoreReader mocks)
 {
     /// <summary>A study day starts at 4 a.m., in a time zone up to 14 hours ahead of UTC.</summary>
     private static readonly TimeSpan EarliestDayStart = TimeSpan.FromHours(4 - 14);
@@ -81,7 +81,7 @@ internal sealed class ScoreReader(
         };
 
     /// <summary>A short mock's scores are in its day's other rows. This one only leads to its words.</summary>
-    private ScoreRow CreateRow(ShortInterview interview, Func<DateTimeOffset, DateOnly> dayOf)
+    private ScoreRow CreateRow(ShortMock interview, Func<DateTimeOffset, DateOnly> dayOf)
     {
         var url = ExplainUrls.GetShortMockUrl(interview.Topic, interview.Number);
         return new ScoreRow(ScoreKind.Explain, url, dayOf(interview.ChangedAt), interview.ChangedAt)

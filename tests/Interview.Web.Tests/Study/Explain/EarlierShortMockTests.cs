@@ -51,7 +51,7 @@ public sealed class EarlierShortMockTests(AppWithClock app) : PlanTest(app)
         var student = await Start(10);
         var contexts = App.Services.GetRequiredService<IDbContextFactory<InterviewDb>>();
         await using var db = await contexts.CreateDbContextAsync(cancel);
-        db.ShortInterviews.Add(new ShortInterviewRow
+        db.ShortMocks.Add(new ShortMockRow
         {
             Id = Guid.NewGuid(),
             UserId = student.User,

@@ -9,22 +9,22 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Mocks;
 
 /// <summary>Reads the short mocks from before Explain. They're kept until their learner is deleted.</summary>
-public sealed class ShortInterviews(IDbContextFactory<InterviewDb> contexts)
+public sealed class ShortMocks(IDbContextFactory<InterviewDb> contexts)
 {
     internal static readonly JsonSerializerOptions JsonOptions =
         new() { Converters = { new JsonStringEnumConverter() } };
 
     /// <summary>Lists a learner's short mocks, by topic and then oldest first.</summary>
-    public async Task<ImmutableArray<ShortInterview>> ListForUser(Guid user, CancellationToken cancel = default)
+    public async Task<ImmutableArray<ShortMock>> ListForUser(Guid user, CancellationToken cancel = default)
     {
         await using var db = await contexts.CreateDbContextAsync(cancel);
         return await Load(db, user, cancel);
     }
 
-    internal static IQueryable<ShortInterviewRow> Query(InterviewDb db, Guid user) =>
-        db.ShortInterviews.Where(row => row.UserId == user);
+    internal static IQueryable<ShortMockRow> Query(InterviewDb db, Guid user) =>
+        db.ShortMocks.Where(row => row.UserId == user);
 
-    internal static async Task<ImmutableArray<ShortInterview>> Load(InterviewDb db, Guid user, CancellationToken cancel)
+    internal static async Task<ImmutableArray<ShortMock>> Load(InterviewDb db, Guid user, CancellationToken cancel)
     {
         var rows = await Query(db, user).OrderBy(row => row.Topic).ThenBy(row => row.Number).ToListAsync(cancel);
         return [.. rows.Select(ToInterview)];
@@ -44,15 +44,15 @@ public sealed class ShortInterviews(IDbContextFactory<InterviewDb> contexts)
             var misnumbered = topic.Index().Where(entry => entry.Index != entry.Item.Number);
             foreach (var (number, row) in misnumbered)
             {
-                await db.ShortInterviews.Where(stored => stored.Id == row.Id)
+                await db.ShortMocks.Where(stored => stored.Id == row.Id)
                     .ExecuteUpdateAsync(update => update.SetProperty(stored => stored.Number, number));
             }
         }
     }
 
-    internal static ShortInterview ToInterview(ShortInterviewRow row) => new(row.Topic, row.Number)
+    internal static ShortMock ToInterview(ShortMockRow row) => new(row.Topic, row.Number)
     {
-        Answers = JsonSerializer.Deserialize<ImmutableArray<ShortInterviewAnswer>>(row.Answers, JsonOptions),
+        Answers = JsonSerializer.Deserialize<ImmutableArray<ShortMockAnswer>>(row.Answers, JsonOptions),
         Drill = JsonSerializer.Deserialize<SeenDrill>(row.Drill ?? "null", JsonOptions),
         FinishedOn = row.FinishedOn,
         ChangedAt = row.ChangedAt,

@@ -4,7 +4,7 @@ namespace Interview.Data.Model;
 
 /// <summary>A short mock, finished or not.</summary>
 [Table("short_interviews")]
-internal sealed record ShortInterviewRow
+internal sealed record ShortMockRow
 {
     public required Guid Id { get; init; }
 

@@ -6,7 +6,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Upgrades;
 
 /// <summary>Moves the short mocks that format 5 stored as drafts to their own table.</summary>
-internal sealed class Step02ShortInterviewDrafts : IUpgradeStep
+internal sealed class Step02ShortMockDrafts : IUpgradeStep
 {
     public async Task Run(InterviewDb db, CancellationToken cancel)
     {
@@ -29,23 +29,23 @@ internal sealed class Step02ShortInterviewDrafts : IUpgradeStep
         {
             if (Parse(draft.Text) is { } interview)
             {
-                db.ShortInterviews.Add(CreateRow(user, interview, draft.ChangedAt));
+                db.ShortMocks.Add(CreateRow(user, interview, draft.ChangedAt));
                 moved.Add(draft.Name);
             }
         }
 
         await db.SaveChangesAsync(cancel);
         await drafts.Where(row => moved.Contains(row.Name)).ExecuteDeleteAsync(cancel);
-        await ShortInterviews.Renumber(db, user);
+        await ShortMocks.Renumber(db, user);
     }
 
-    private static ShortInterviewRow CreateRow(Guid user, ShortInterview interview, DateTimeOffset changedAt) => new()
+    private static ShortMockRow CreateRow(Guid user, ShortMock interview, DateTimeOffset changedAt) => new()
     {
         Id = Guid.CreateVersion7(changedAt),
         UserId = user,
         Topic = interview.Topic,
         Number = interview.Number,
-        Answers = JsonSerializer.Serialize(interview.Answers, ShortInterviews.JsonOptions),
+        Answers = JsonSerializer.Serialize(interview.Answers, ShortMocks.JsonOptions),
         Drill = interview.Drill is { } drill ? JsonSerializer.Serialize(drill) : null,
         FinishedOn = interview.FinishedOn,
         Version = 1,
@@ -53,11 +53,11 @@ internal sealed class Step02ShortInterviewDrafts : IUpgradeStep
     };
 
     /// <summary>Returns null for an ordinary draft. Before format 5, a form could have any name.</summary>
-    private static ShortInterview? Parse(string text)
+    private static ShortMock? Parse(string text)
     {
         try
         {
-            var interview = JsonSerializer.Deserialize<ShortInterview>(text, ShortInterviews.JsonOptions);
+            var interview = JsonSerializer.Deserialize<ShortMock>(text, ShortMocks.JsonOptions);
             return interview?.Topic is null ? null : interview;
         }
         catch (JsonException)

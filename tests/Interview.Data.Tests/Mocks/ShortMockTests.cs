@@ -9,11 +9,11 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Mocks;
 
-public abstract class ShortInterviewTests(Database database)
+public abstract class ShortMockTests(Database database)
 {
     private const string Topic = "a/b";
 
-    private ShortInterviews Interviews => database.Services.GetRequiredService<ShortInterviews>();
+    private ShortMocks Interviews => database.Services.GetRequiredService<ShortMocks>();
 
     [Fact]
     public async Task After_signing_in_an_unfinished_interview_comes_last()
@@ -39,21 +39,21 @@ public abstract class ShortInterviewTests(Database database)
         await database.Drafts.Write(user, $"interview:{Topic}:0", new(Json, 0), Learner.Cancel);
         await database.Drafts.Write(user, "interview:form", new("""{"note":["A form"]}""", 0), Learner.Cancel);
 
-        await database.RunUpgradeStep<Step02ShortInterviewDrafts>();
-        await database.RunUpgradeStep<Step02ShortInterviewDrafts>();
+        await database.RunUpgradeStep<Step02ShortMockDrafts>();
+        await database.RunUpgradeStep<Step02ShortMockDrafts>();
 
         Assert.Equal([(0, "In the table"), (1, "A draft")], await ListNumbered(user));
         Assert.NotEmpty((await database.Drafts.Find(user, "interview:form", Learner.Cancel)).Text);
     }
 
-    private Task<ImmutableArray<ShortInterview>> List(Guid user) => Interviews.ListForUser(user, Learner.Cancel);
+    private Task<ImmutableArray<ShortMock>> List(Guid user) => Interviews.ListForUser(user, Learner.Cancel);
 
     private async Task<IEnumerable<(int, string)>> ListNumbered(Guid user) =>
         (await List(user)).Select(interview => (interview.Number, interview.Answers[0].Text));
 }
 
-public sealed class ShortInterviewsOnSqlite(SqliteDatabase database)
-    : ShortInterviewTests(database), IClassFixture<SqliteDatabase>;
+public sealed class ShortMocksOnSqlite(SqliteDatabase database)
+    : ShortMockTests(database), IClassFixture<SqliteDatabase>;
 
-public sealed class ShortInterviewsOnPostgreSql(PostgreSqlDatabase database)
-    : ShortInterviewTests(database), IClassFixture<PostgreSqlDatabase>;
+public sealed class ShortMocksOnPostgreSql(PostgreSqlDatabase database)
+    : ShortMockTests(database), IClassFixture<PostgreSqlDatabase>;

@@ -9,10 +9,10 @@ namespace Interview.Data.Mocks;
 /// <remarks>It's parsed from stored JSON, as are its answers, so don't rename their members.</remarks>
 /// <param name="Topic">The topic's slug.</param>
 /// <param name="Number">How many interviews on the topic came before it.</param>
-public sealed record ShortInterview(string Topic, int Number)
+public sealed record ShortMock(string Topic, int Number)
 {
     /// <summary>The answers, in order.</summary>
-    public ImmutableArray<ShortInterviewAnswer> Answers { get; init; } = [];
+    public ImmutableArray<ShortMockAnswer> Answers { get; init; } = [];
 
     /// <summary>The drill, once its result has been shown.</summary>
     [JsonPropertyName("Curveball")]
@@ -35,7 +35,7 @@ public sealed record ShortInterview(string Topic, int Number)
 /// <param name="Subject">Identifies the question that was asked.</param>
 /// <param name="Text">What the learner said or chose.</param>
 /// <param name="IsMissed">Whether it was wrong, or the learner rated it as a miss.</param>
-public sealed record ShortInterviewAnswer(ShortInterviewStep Step, string Subject, string Text, bool IsMissed)
+public sealed record ShortMockAnswer(ShortMockStep Step, string Subject, string Text, bool IsMissed)
 {
     /// <summary>When it was given. Older answers don't say.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -47,7 +47,7 @@ public sealed record ShortInterviewAnswer(ShortInterviewStep Step, string Subjec
 }
 
 /// <summary>The steps of a short mock, in order.</summary>
-public enum ShortInterviewStep
+public enum ShortMockStep
 {
     /// <summary>The opening question.</summary>
     Opening,
