@@ -9,7 +9,7 @@ public sealed class DeletionLogTests
     [
         // These move rows, or replace them with newer ones.
         "AccountMerges.cs", "Corrections.cs", "DatabaseMove.cs", "DecisionMessageWriter.cs", "DocumentVersions.cs",
-        "GradeStore.cs", "InvitationStore.cs", "LearnerMerge.cs", "MatchRounds.cs", "MemberMerge.cs",
+        "GradeStore.cs", "InvitationStore.cs", "LearnerMerge.cs", "MatchSessions.cs", "MemberMerge.cs",
         "PlanMerge.cs", "QuizSessions.cs", "SessionCode.cs",
         "TypedAnswers.cs", "CandidateIdentity.cs", "LiveInterviewControls.cs",
         "Scorecards.cs",

@@ -1,6 +1,6 @@
 using Interview.Mocks.Conversation;
-using Interview.Mocks.Rounds;
 using Interview.Mocks.Runs;
+using Interview.Mocks.Sessions;
 using Interview.Questions.Scripts;
 using Interview.Questions.Tests;
 
@@ -19,7 +19,7 @@ public sealed class DrillTests
 
         played.Choose(option);
 
-        Assert.StartsWith(outcome, FixChoice.ListForDrill(played.Round, 1)[0].Outcome, StringComparison.Ordinal);
+        Assert.StartsWith(outcome, FixChoice.ListForDrill(played.MockState, 1)[0].Outcome, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -30,8 +30,8 @@ public sealed class DrillTests
 
         played.Choose("Make the alias");
 
-        Assert.Empty(FixOptions.Choose(played.Round, new MockPlace(4, 1), "4"));
-        Assert.False(FixChoice.ListForDrill(played.Round, 1)[0].Option!.Holds);
+        Assert.Empty(FixOptions.Choose(played.MockState, new MockPlace(4, 1), "4"));
+        Assert.False(FixChoice.ListForDrill(played.MockState, 1)[0].Option!.Holds);
     }
 
     [Fact]
@@ -41,8 +41,8 @@ public sealed class DrillTests
 
         played.Add([new Cue(CueKind.Worry).Say("What worries you most?")]);
 
-        Assert.Equal(CueKind.Worry, played.Round.Open!.Cue!.Move);
-        Assert.Equal(new MockPlace(4, 1), FixOptions.Find(played.Round)!.Place);
+        Assert.Equal(CueKind.Worry, played.MockState.Open!.Cue!.Move);
+        Assert.Equal(new MockPlace(4, 1), FixOptions.Find(played.MockState)!.Place);
     }
 
     [Fact]
@@ -51,8 +51,8 @@ public sealed class DrillTests
         var session = PlayToTheFixes().Session;
 
         var counts = Enumerable.Range(0, 400)
-            .Select(seed => Round.Of(PlayedRound.Bank, session with { Id = new Guid(seed, 0, 0, new byte[8]) })!)
-            .CountBy(round => FixOptions.Find(round)!.Labels[0], StringComparer.Ordinal);
+            .Select(seed => MockState.Of(PlayedMock.Bank, session with { Id = new Guid(seed, 0, 0, new byte[8]) })!)
+            .CountBy(state => FixOptions.Find(state)!.Labels[0], StringComparer.Ordinal);
 
         Assert.All(counts, count => Assert.InRange(count.Value, 60, 130));
     }
@@ -75,7 +75,7 @@ public sealed class DrillTests
     [InlineData(-1)]
     public void Length_does_not_give_away_the_staff_answer(int direction)
     {
-        var dives = PlayedRound.Bank.Mocks.SelectMany(mock => mock.Stages[^2].Prompts);
+        var dives = PlayedMock.Bank.Mocks.SelectMany(mock => mock.Stages[^2].Prompts);
 
         var share = dives.Average(dive =>
             dive.Levels.MaxBy(level => direction * level.Answer.Plain.Length) == dive.Levels[^1] ? 1 : 0);
@@ -98,7 +98,7 @@ public sealed class DrillTests
 
     [Fact]
     [Trait("Category", "Slow")]
-    public void Every_shipped_outcome_is_proved() => Assert.Empty(DrillChecks.FindFaults(PlayedRound.Bank));
+    public void Every_shipped_outcome_is_proved() => Assert.Empty(DrillChecks.FindFaults(PlayedMock.Bank));
 
     [Theory]
     [InlineData("w=2&r=2", "r=2", "says that this fix holds")]
@@ -131,14 +131,14 @@ public sealed class DrillTests
         Assert.Contains(problem, fault.Problem, StringComparison.Ordinal);
     }
 
-    private static IEnumerable<MockScript> Scripts => PlayedRound.Bank.Mocks.Select(PlayedRound.Bank.Scripts.GetScript);
+    private static IEnumerable<MockScript> Scripts => PlayedMock.Bank.Mocks.Select(PlayedMock.Bank.Scripts.GetScript);
 
     /// <summary>A round up to the choice of a fix for two customers who claim the same alias.</summary>
-    internal static PlayedRound PlayToTheFixes()
+    internal static PlayedMock PlayToTheFixes()
     {
-        var played = new PlayedRound();
+        var played = new PlayedMock();
         played.Skip(4);
-        played.Add([RoundAgenda.Ask(4, 1), new(MockRole.Interviewer, MockEventKind.Answered, "4.1")]);
+        played.Add([MockAgenda.Ask(4, 1), new(MockRole.Interviewer, MockEventKind.Answered, "4.1")]);
         return played;
     }
 }

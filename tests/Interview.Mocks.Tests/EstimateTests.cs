@@ -39,9 +39,9 @@ public sealed class EstimateTests
     [Fact]
     [Trait("Category", "Sampled")]
     public void The_model_sentence_of_each_estimate_is_correct() =>
-        Assert.All(Sweep.Sample(PlayedRound.Bank.Mocks), mock =>
+        Assert.All(Sweep.Sample(PlayedMock.Bank.Mocks), mock =>
         {
-            foreach (var point in PlayedRound.Bank.Scripts.GetScript(mock).Points.Where(
+            foreach (var point in PlayedMock.Bank.Scripts.GetScript(mock).Points.Where(
                 point => !point.Numbers.IsEmpty))
             {
                 Assert.All(point.Numbers, number => Assert.True(IsFound(mock.Slug, number.Of, point.Model!)));
@@ -50,9 +50,9 @@ public sealed class EstimateTests
 
     private static bool IsFound(string mock, string name, string text)
     {
-        var round = new PlayedRound(mock).Round;
-        var number = round.Script.Numbers.Single(number => number.Of == name);
+        var state = new PlayedMock(mock).MockState;
+        var number = state.Script.Numbers.Single(number => number.Of == name);
         var point = new RubricPoint(Stage: 1, Number: 0, Text: "") { Numbers = [number] };
-        return new AnswerListener(round.Bank, text).Detects(round.Mock, point);
+        return new AnswerListener(state.Bank, text).Detects(state.Mock, point);
     }
 }

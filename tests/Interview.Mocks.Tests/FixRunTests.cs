@@ -18,7 +18,7 @@ public sealed class FixRunTests
     [Theory]
     [InlineData("Make the alias", "Wait", false)]
     [InlineData("Select the alias", "Lock", true)]
-    public void A_stored_round_keeps_its_own_options_and_grades_but_claims_no_repeated_run(
+    public void A_stored_mock_keeps_its_own_options_and_grades_but_claims_no_repeated_run(
         string currentOption, string storedOption, bool isPassed)
     {
         const string Script = """
@@ -31,10 +31,10 @@ public sealed class FixRunTests
             """;
         var played = DrillTests.PlayToTheFixes();
         played.Choose(currentOption);
-        var source = MockSource.Deserialize(PlayedRound.Bank.Scripts.CreateSnapshot("url-shortener")!);
+        var source = MockSource.Deserialize(PlayedMock.Bank.Scripts.CreateSnapshot("url-shortener")!);
         var stored = played.Session with { Snapshot = (source with { Script = Script }).Serialize() };
 
-        var choice = Assert.Single(FixChoice.ListForDrill(Round.Of(PlayedRound.Bank, stored)!, drill: 1));
+        var choice = Assert.Single(FixChoice.ListForDrill(MockState.Of(PlayedMock.Bank, stored)!, drill: 1));
 
         Assert.Equal((storedOption, isPassed), (choice.Text, choice.Option!.Holds));
         Assert.EndsWith("I haven't run it.", choice.Outcome, StringComparison.Ordinal);
@@ -54,8 +54,8 @@ public sealed class FixRunTests
 
     private static List<MockDrill> ListDrills(string scenario)
     {
-        var drills = PlayedRound.Bank.Mocks
-            .SelectMany(mock => PlayedRound.Bank.Scripts.GetScript(mock).Drills)
+        var drills = PlayedMock.Bank.Mocks
+            .SelectMany(mock => PlayedMock.Bank.Scripts.GetScript(mock).Drills)
             .Where(drill => drill.Run.StartsWith(scenario, StringComparison.Ordinal))
             .ToList();
         Assert.NotEmpty(drills);

@@ -47,7 +47,7 @@ public sealed class ListenerTests
     [InlineData("Last write wins won't work here", false)]
     [InlineData("With last write wins one version gets clobbered, so that is out", false)]
     public void A_red_flag_is_heard_only_if_it_is_proposed(string text, bool isHeard) => Assert.Equal(
-        isHeard, GetListener(new PlayedRound("file-sync").Round).Detects(new Phrases("last write wins"), new(text)));
+        isHeard, GetListener(new PlayedMock("file-sync").MockState).Detects(new Phrases("last write wins"), new(text)));
 
     [Theory]
     [InlineData("base62 7 characters billion, key value code, click kafka, cache ttl, unique key, 301 cache")]
@@ -58,10 +58,10 @@ public sealed class ListenerTests
     [InlineData("keywords: click queue async cache ttl purge random counter collision unique constraint 301 browser")]
     public void A_list_of_keywords_makes_no_point(string text)
     {
-        var round = new PlayedRound().Round;
+        var state = new PlayedMock().MockState;
 
         Assert.True(Listener.IsKeywordList(new(text)));
-        Assert.DoesNotContain(round.Script.Points, point => GetListener(round).Detects(point, new(text)));
+        Assert.DoesNotContain(state.Script.Points, point => GetListener(state).Detects(point, new(text)));
     }
 
     [Theory]
@@ -87,20 +87,20 @@ public sealed class ListenerTests
     [Fact]
     public void The_closest_passage_ranks_first_even_if_it_is_not_heard()
     {
-        var round = new PlayedRound().Round;
-        var point = round.Script.Points.Single(point => point.Text.StartsWith(UniqueKey, StringComparison.Ordinal));
+        var state = new PlayedMock().MockState;
+        var point = state.Script.Points.Single(point => point.Text.StartsWith(UniqueKey, StringComparison.Ordinal));
         Utterance[] passages = [new("Clicks go to a queue"), new("the db throws for the second guy")];
 
-        Assert.False(GetListener(round).Detects(point, passages[1]));
-        Assert.Same(passages[1], GetListener(round).Rank(point, passages, passage => passage).First());
+        Assert.False(GetListener(state).Detects(point, passages[1]));
+        Assert.Same(passages[1], GetListener(state).Rank(point, passages, passage => passage).First());
     }
 
-    private static Listener GetListener(Round round) => Listener.ForMock(round.Bank, round.Mock);
+    private static Listener GetListener(MockState state) => Listener.ForMock(state.Bank, state.Mock);
 
     private static bool Hears(string mock, string pointStart, string text)
     {
-        var round = new PlayedRound(mock).Round;
-        var point = round.Script.Points.Single(point => point.Text.StartsWith(pointStart, StringComparison.Ordinal));
-        return GetListener(round).Detects(point, new Utterance(text));
+        var state = new PlayedMock(mock).MockState;
+        var point = state.Script.Points.Single(point => point.Text.StartsWith(pointStart, StringComparison.Ordinal));
+        return GetListener(state).Detects(point, new Utterance(text));
     }
 }

@@ -23,7 +23,7 @@ public sealed class PlainDrillTests : IDisposable
     public void A_mock_without_a_script_is_answered_in_words_and_not_scored(bool hasRun)
     {
         var bank = _folder.Write(MockSource.MockPath(Slug), hasRun ? Samples.Mock : Mock).Load();
-        var played = new PlayedSolo(new PlayedRound(Slug) { Content = bank });
+        var played = new PlayedSolo(new PlayedMock(Slug) { Content = bank });
 
         played.Answer("How many replicas are there?");
         played.Finish(isRight: true);

@@ -1,6 +1,6 @@
 using Interview.Architecture.Tests;
 using Interview.Mocks.Conversation;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 
 namespace Interview.Mocks.Tests;
 
@@ -12,9 +12,9 @@ public sealed class PrompterTests
     private MockSession _session = Session("url-shortener", InterviewLevel.Senior);
     private int _minute;
 
-    private Round Round => Round.Of(ShippedContent.Bank, _session)!;
+    private MockState MockState => MockState.Of(ShippedContent.Bank, _session)!;
 
-    private ScriptLine Next => InterviewerPrompter.ListSuggestedLines(Round, TimeSpan.FromMinutes(_minute))[0];
+    private ScriptLine Next => InterviewerPrompter.ListSuggestedLines(MockState, TimeSpan.FromMinutes(_minute))[0];
 
     [Theory]
     [InlineData(InterviewLevel.Mid, false)]
@@ -33,7 +33,7 @@ public sealed class PrompterTests
                 Note(skips && line.IsOptional ? line.Skipped : line.Events);
                 keys.Add(line.Key);
                 Assert.True(
-                    skips || !line.Cue.Asks || AnswerGuidance.Find(Round) is not null, $"{mock.Slug} {line.Key}");
+                    skips || !line.Cue.Asks || AnswerGuidance.Find(MockState) is not null, $"{mock.Slug} {line.Key}");
             }
 
             Assert.Distinct(keys);
@@ -44,11 +44,11 @@ public sealed class PrompterTests
     [Fact]
     public void The_time_comes_first_then_an_open_point_then_the_next_question()
     {
-        Note(RoundAgenda.BeginStage(1));
+        Note(MockAgenda.BeginStage(1));
         Assert.Equal("How many links are created in a second, and how many are clicked?", Next.Words);
         Assert.StartsWith(
             "New links a second, on average: 50 to 100.",
-            AnswerGuidance.Find(Round)!.Answer,
+            AnswerGuidance.Find(MockState)!.Answer,
             StringComparison.Ordinal);
 
         MarkMet("1.0");
@@ -69,7 +69,7 @@ public sealed class PrompterTests
     [InlineData("So 75 writes/s and 450k reads/s", "How many links are created in a second")]
     public void A_point_that_the_candidate_has_typed_is_not_asked_about(string message, string question)
     {
-        Note([.. RoundAgenda.BeginStage(1), new(MockRole.Candidate, MockEventKind.Said, message)]);
+        Note([.. MockAgenda.BeginStage(1), new(MockRole.Candidate, MockEventKind.Said, message)]);
 
         Assert.StartsWith(question, Next.Words, StringComparison.Ordinal);
     }
@@ -77,30 +77,31 @@ public sealed class PrompterTests
     [Fact]
     public void A_full_answer_gets_a_harder_question_and_a_stuck_candidate_an_easier_one()
     {
-        Note([.. RoundAgenda.BeginStage(3), RoundAgenda.Ask(3, 0)]);
+        Note([.. MockAgenda.BeginStage(3), MockAgenda.Ask(3, 0)]);
         Assert.Equal(CueKind.Point, Next.Cue.Move);
-        Assert.Equal(Round.Script.Dives[0].Easier, AnswerGuidance.Find(Round)!.IfStuck);
+        Assert.Equal(MockState.Script.Dives[0].Easier, AnswerGuidance.Find(MockState)!.IfStuck);
 
         MarkMet("3.0");
         MarkMet("3.1");
 
-        Assert.Equal(Round.Script.Dives[0].Harder, Next.Words);
+        Assert.Equal(MockState.Script.Dives[0].Harder, Next.Words);
     }
 
     [Fact]
     public void In_a_match_what_was_not_heard_in_the_stages_so_far_counts_as_missed()
     {
         MarkMet("0.1");
-        Assert.Single(InterviewerPrompter.Finish(Round));
+        Assert.Single(InterviewerPrompter.Finish(MockState));
 
         _session = _session with { Match = Guid.NewGuid() };
 
-        Assert.Equal(["0.0 missed", "0.2 missed", ""], InterviewerPrompter.Finish(Round).Select(other => other.Text));
+        Assert.Equal(
+            ["0.0 missed", "0.2 missed", ""], InterviewerPrompter.Finish(MockState).Select(other => other.Text));
     }
 
     private static MockSession Session(string mock, InterviewLevel level) => new(
         Guid.NewGuid(), mock, level, 45, MockRole.Interviewer, "key", HasPartner: true, null, Start, null,
-        [.. RoundAgenda.StartEvents.Select((one, number) => new MockEvent(number, Start, one.By, one.Kind, one.Text))]);
+        [.. MockAgenda.StartEvents.Select((one, number) => new MockEvent(number, Start, one.By, one.Kind, one.Text))]);
 
     private void MarkMet(string point) => Note([new(MockRole.Interviewer, MockEventKind.Marked, $"{point} met")]);
 

@@ -10,7 +10,7 @@ public sealed class UnderstandingTests
     [Trait("Category", "Slow")]
     public void Unseen_questions_are_understood_and_seldom_get_another_answer()
     {
-        var outcomes = PlayedRound.ReadLines("unseen.tsv")
+        var outcomes = PlayedMock.ReadLines("unseen.tsv")
             .Skip(2)
             .Select(line => line.Split('\t'))
             .Select(row => new LabeledQuestion(0, row[0], row[1], row[2]).OutcomeOf(Script(row[0]).Understand(row[1])))
@@ -26,7 +26,7 @@ public sealed class UnderstandingTests
     [Fact]
     [Trait("Category", "Slow")]
     public void A_question_that_is_asked_as_the_mock_has_it_gets_its_own_answer() => Assert.Empty(
-        from mock in PlayedRound.Bank.Mocks
+        from mock in PlayedMock.Bank.Mocks
         from asked in mock.Stages[0].Prompts.Index()
         where Script(mock.Slug).Understand(asked.Item.Question).Answers.All(intent => intent.Prompt != asked.Index)
         select $"{mock.Slug}: {asked.Item.Question}");
@@ -44,11 +44,11 @@ public sealed class UnderstandingTests
 
     [Fact]
     public void Every_point_of_every_rubric_can_be_met() => Assert.Empty(
-        from mock in PlayedRound.Bank.Mocks
+        from mock in PlayedMock.Bank.Mocks
         from point in Script(mock.Slug).Points
         where point is { Heard.Written: [], Numbers: [], Intents: [], Drills: null }
         select $"{mock.Slug}: {point.Text}");
 
     private static MockScript Script(string slug) =>
-        PlayedRound.Bank.Scripts.GetScript(PlayedRound.Bank.Mocks.Single(mock => mock.Slug == slug));
+        PlayedMock.Bank.Scripts.GetScript(PlayedMock.Bank.Mocks.Single(mock => mock.Slug == slug));
 }

@@ -74,9 +74,9 @@ public sealed class WhiteboardTests
     [InlineData("DNS Resolver", "Unknown")]
     public void The_name_of_a_box_decides_its_kind(string label, string kind)
     {
-        var played = new PlayedRound();
+        var played = new PlayedMock();
         played.Draw(label);
 
-        Assert.Equal(kind, $"{BoardLabelClassifier.Classify(played.Round.Board.Boxes[0])}");
+        Assert.Equal(kind, $"{BoardLabelClassifier.Classify(played.MockState.Board.Boxes[0])}");
     }
 }

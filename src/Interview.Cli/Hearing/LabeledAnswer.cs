@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Interview.Mocks.Conversation;
 using Interview.Mocks.Prompts;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Mocks.Solo;
 using Interview.Questions;
 using Interview.Questions.Scripts;
@@ -61,7 +61,8 @@ internal sealed record LabeledAnswer(int Line, AnswerPrompt Prompt, ImmutableArr
             CreatedAt: default,
             ShareKey: null,
             Events: []);
-        return StepPrompt.ForQuestion(Round.Of(bank, session)!, ask => HasSameWords(ask, question), row.Cells["answer"])
+        return StepPrompt.ForQuestion(
+            MockState.Of(bank, session)!, ask => HasSameWords(ask, question), row.Cells["answer"])
             ?? throw new FormatException($"{location}: The mock doesn't ask \"{question}\". Write it as Defend does.");
     }
 

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using Interview.Data.Model;
 using Interview.Data.Writing;
 using Interview.Mocks.Explain;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Mocks.Solo;
 using Interview.Practice.Explain;
 using Interview.Questions.Situations;

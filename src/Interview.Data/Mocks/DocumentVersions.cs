@@ -1,5 +1,5 @@
 using Interview.Data.Model;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Mocks;

@@ -1,7 +1,7 @@
 using Interview.Data.Drafts;
 using Interview.Data.Model;
 using Interview.Data.Teams.Interviews;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Mocks;

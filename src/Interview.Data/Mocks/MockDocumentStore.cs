@@ -1,12 +1,12 @@
 using Interview.Data.Deletions;
 using Interview.Data.Model;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Mocks;
 
 /// <summary>
-/// Stores a round's notes, estimates, drawing, and code. Anything saved after the round ends is stored separately.
+/// Stores a session's notes, estimates, drawing, and code. Anything saved after the session ends is stored separately.
 /// </summary>
 internal static class MockDocumentStore
 {
@@ -33,7 +33,7 @@ internal static class MockDocumentStore
         };
     }
 
-    /// <summary>Saves a document. The caller must hold the round's lock.</summary>
+    /// <summary>Saves a document. The caller must hold the session's lock.</summary>
     public static async Task Save(
         InterviewDb db, Guid id, MockDocument document, DocumentText saved, DateTimeOffset now)
     {
@@ -70,7 +70,7 @@ internal static class MockDocumentStore
     }
 
     /// <summary>
-    /// Determines whether the round's documents are final. A review ends the grace period early, because its stored
+    /// Determines whether the session's documents are final. A review ends the grace period early, because its stored
     /// result is based on them.
     /// </summary>
     private static Task<bool> IsFinal(InterviewDb db, Guid id, DateTimeOffset now)

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Interview.Data.Model;
 using Interview.Data.Writing;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Mocks;

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Data.Model;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 
 namespace Interview.Data.Mocks;
 

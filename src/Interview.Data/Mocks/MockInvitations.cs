@@ -1,6 +1,6 @@
 using Interview.Data.Model;
 using Interview.Data.Writing;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Mocks;
@@ -28,12 +28,12 @@ public sealed class MockInvitations(ITransactionRunner transactions, IDbContextF
             return await joinedSession.Select(row => (Guid?)row.Id).SingleOrDefaultAsync();
         }, cancel);
 
-    /// <summary>Joins the round with swapped roles that follows one of the user's interviews.</summary>
+    /// <summary>Joins the session with swapped roles that follows one of the user's interviews.</summary>
     /// <param name="id">The interview that has ended.</param>
-    /// <returns>The next round's ID, or null if there's none or it offers the user no seat.</returns>
-    public async Task<Guid?> JoinNextRound(Guid user, Guid id, CancellationToken cancel = default)
+    /// <returns>The next session's ID, or null if there's none or it offers the user no seat.</returns>
+    public async Task<Guid?> JoinNextSession(Guid user, Guid id, CancellationToken cancel = default)
     {
-        var inviteKey = await FindNextRoundKey(user, id, cancel);
+        var inviteKey = await FindNextSessionKey(user, id, cancel);
         return inviteKey is null ? null : await Join(user, inviteKey, cancel);
     }
 
@@ -73,10 +73,10 @@ public sealed class MockInvitations(ITransactionRunner transactions, IDbContextF
             .SingleOrDefaultAsync(cancel);
     }
 
-    private async Task<string?> FindNextRoundKey(Guid user, Guid id, CancellationToken cancel)
+    private async Task<string?> FindNextSessionKey(Guid user, Guid id, CancellationToken cancel)
     {
         await using var db = await contexts.CreateDbContextAsync(cancel);
-        if (await MockSessionStore.Load(db, user, id, cancel) is not { NextRound: { } next })
+        if (await MockSessionStore.Load(db, user, id, cancel) is not { NextSession: { } next })
         {
             return null;
         }

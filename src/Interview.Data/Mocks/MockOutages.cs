@@ -1,23 +1,23 @@
 using Interview.Data.Model;
 using Interview.Data.Outages;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Mocks;
 
-/// <summary>Records an outage as a pause in the mock rounds that it interrupted.</summary>
+/// <summary>Records an outage as a pause in the mock sessions that it interrupted.</summary>
 internal static class MockOutages
 {
-    /// <summary>The text of the events that the app adds. They don't show that anyone is in the round.</summary>
+    /// <summary>The text of the events that the app adds. They don't show that anyone is in the session.</summary>
     private const string OutageText = "outage";
 
-    /// <summary>The idle time after which a round counts as abandoned.</summary>
+    /// <summary>The idle time after which a session counts as abandoned.</summary>
     private static readonly TimeSpan MaxIdleTime = TimeSpan.FromHours(1);
 
     private static readonly List<MockEventKind> ClockEvents =
         [MockEventKind.Started, MockEventKind.Paused, MockEventKind.Resumed, MockEventKind.Ended];
 
-    /// <summary>Determines whether a round's clock runs, and the round wasn't abandoned by a given time.</summary>
+    /// <summary>Determines whether a session's clock runs, and the session wasn't abandoned by a given time.</summary>
     public static Task<bool> IsAnyRunning(InterviewDb db, DateTimeOffset at, CancellationToken cancel)
     {
         return QueryActivity(db, at - MaxIdleTime).Select(row => row.SessionId).Distinct()
@@ -44,7 +44,7 @@ internal static class MockOutages
                 continue;
             }
 
-            // A round that began or was picked up after the last heartbeat shows that the site was up until then.
+            // A session that began or was picked up after the last heartbeat shows that the site was up until then.
             var activeSince = await active.Where(row => row.SessionId == id).MinAsync(row => row.At);
             var pausedAt = new[] { start, activeSince, events[^1].At }.Max();
             if (end - pausedAt >= SiteHeartbeat.MinOutage)
@@ -57,18 +57,18 @@ internal static class MockOutages
     private static IQueryable<MockEventRow> QueryActivity(InterviewDb db, DateTimeOffset since) =>
         db.MockEvents.Where(row => row.At > since && !(ClockEvents.Contains(row.Kind) && row.Text == OutageText));
 
-    private static async Task AddPause(InterviewDb db, Guid round, DateTimeOffset start, DateTimeOffset end)
+    private static async Task AddPause(InterviewDb db, Guid session, DateTimeOffset start, DateTimeOffset end)
     {
-        var number = await MockSessionStore.GetLastChange(db, round);
-        db.MockEvents.Add(CreateEvent(round, number + 1, MockEventKind.Paused, start));
-        db.MockEvents.Add(CreateEvent(round, number + 2, MockEventKind.Resumed, end));
+        var number = await MockSessionStore.GetLastChange(db, session);
+        db.MockEvents.Add(CreateEvent(session, number + 1, MockEventKind.Paused, start));
+        db.MockEvents.Add(CreateEvent(session, number + 2, MockEventKind.Resumed, end));
         await db.SaveChangesAsync();
-        await MockSessionStore.SetLastChange(db, round, number + 2);
+        await MockSessionStore.SetLastChange(db, session, number + 2);
     }
 
-    private static MockEventRow CreateEvent(Guid round, int number, MockEventKind kind, DateTimeOffset at) => new()
+    private static MockEventRow CreateEvent(Guid session, int number, MockEventKind kind, DateTimeOffset at) => new()
     {
-        SessionId = round,
+        SessionId = session,
         Number = number,
         At = at,
         By = MockRole.Interviewer,

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 
 namespace Interview.Data.Mocks;
 
@@ -19,7 +19,7 @@ internal static class MockRules
 
     private const int MaxPositionLength = 10;
 
-    /// <summary>The stage of a coding round in which the candidate writes the code.</summary>
+    /// <summary>The stage of a coding mock in which the candidate writes the code.</summary>
     private const int CodingStage = 0;
 
     /// <summary>Starts the remark that the app adds when the candidate runs their drawing.</summary>
@@ -106,22 +106,22 @@ internal static class MockRules
             session is { IsEnded: true, Role: MockRole.Candidate },
         MockEventKind.Reviewed => session is { IsAlone: true, IsEnded: true },
         MockEventKind.Swapped =>
-            session is { IsEnded: true, HasPartner: true, NextRound: null, Match: null },
+            session is { IsEnded: true, HasPartner: true, NextSession: null, Match: null },
 
         MockEventKind.Planned => session is { IsAlone: true, IsStarted: true, IsEnded: false, HasSteps: false },
 
         // Misses are redone after the end.
         MockEventKind.Step => session.HasSteps,
 
-        // Matched strangers can greet each other before the round starts.
+        // Matched strangers can greet each other before the session starts.
         MockEventKind.Said when session is { Match: not null, IsStarted: false } => true,
-        _ => session.IsStarted && !session.IsEnded && IsAllowedDuringRound(session, next),
+        _ => session.IsStarted && !session.IsEnded && IsAllowedDuringSession(session, next),
     };
 
-    private static bool IsAllowedDuringRound(MockSession session, NewMockEvent next) => next.Kind switch
+    private static bool IsAllowedDuringSession(MockSession session, NewMockEvent next) => next.Kind switch
     {
         MockEventKind.Judged => session.Stage == CodingStage
-            && session.Events.Count(mockEvent => mockEvent.Kind == MockEventKind.Judged) < CodingRounds.MaxAttempts,
+            && session.Events.Count(mockEvent => mockEvent.Kind == MockEventKind.Judged) < CodingMocks.MaxAttempts,
         MockEventKind.Paused => !session.IsPaused,
         MockEventKind.Resumed => session.IsPaused,
         MockEventKind.Repaired => session.Has(MockEventKind.Answered, MockPlace.Read(next.Text.Split(' ')[0])!),
@@ -130,7 +130,7 @@ internal static class MockRules
 
     /// <summary>
     /// Determines whether the sender's role may add an event. The interviewer controls the clock and the questions; a
-    /// solo candidate controls both. Either participant can end the round, because the other may have left.
+    /// solo candidate controls both. Either participant can end the session, because the other may have left.
     /// </summary>
     private static bool IsAllowedForRole(MockSession session, NewMockEvent next)
     {

@@ -1,5 +1,5 @@
 using Interview.Data.Model;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Mocks;
@@ -27,7 +27,7 @@ internal static class MockSeats
     {
         await MarkParticipantsChanged(db, sessions);
 
-        // Solo rounds have no subscribers.
+        // Solo sessions have no subscribers.
         var partnerSessions = sessions.Where(row => row.InviteKey != null);
         await partnerSessions.ExecuteUpdateAsync(
             rows => rows.SetProperty(row => row.LastChange, row => row.LastChange + 1));

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Interview.Data.Model;
 using Interview.Mocks.Reports;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Mocks;
@@ -54,8 +54,8 @@ internal static class MockSessionStore
         };
     }
 
-    /// <summary>Lists a user's other rounds of a mock that ended or showed an answer.</summary>
-    public static async Task<ImmutableArray<OtherRound>> ListOtherRounds(
+    /// <summary>Lists a user's other sessions of a mock that ended or showed an answer.</summary>
+    public static async Task<ImmutableArray<OtherSession>> ListOtherSessions(
         InterviewDb db, Guid user, string mock, Guid exceptId, CancellationToken cancel)
     {
         var events = await (
@@ -63,11 +63,12 @@ internal static class MockSessionStore
             join eventRow in db.MockEvents on row.Id equals eventRow.SessionId
             where row.Mock == mock && row.Id != exceptId
                 && (eventRow.Kind == MockEventKind.Answered || eventRow.Kind == MockEventKind.Ended)
-            select new { Round = row, eventRow.Text }).ToListAsync(cancel);
-        var snapshots = await MockSnapshots.Load(db, events.Select(row => row.Round), cancel);
-        var rounds = events.GroupBy(row => row.Round.Id, row => MockPlace.Read(row.Text))
-            .Select(places => new OtherRound(snapshots.GetValueOrDefault(places.Key), [.. places.OfType<MockPlace>()]));
-        return [.. rounds];
+            select new { Session = row, eventRow.Text }).ToListAsync(cancel);
+        var snapshots = await MockSnapshots.Load(db, events.Select(row => row.Session), cancel);
+        var mockSessions = events.GroupBy(row => row.Session.Id, row => MockPlace.Read(row.Text))
+            .Select(
+                places => new OtherSession(snapshots.GetValueOrDefault(places.Key), [.. places.OfType<MockPlace>()]));
+        return [.. mockSessions];
     }
 
     /// <summary>Builds a session from these events, without filtering them by visibility.</summary>

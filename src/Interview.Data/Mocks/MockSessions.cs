@@ -6,7 +6,7 @@ using Interview.Data.Deletions;
 using Interview.Data.Live;
 using Interview.Data.Model;
 using Interview.Data.Writing;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;
 
@@ -73,7 +73,7 @@ public sealed class MockSessions(
         var session = await MockSessionStore.Load(db, person, id, cancel);
         if (session is { IsWithFriend: true, HasPartner: false, IsStarted: false })
         {
-            return session with { AwaitsSwappedPartner = await IsNextRound(db, person, id, cancel) };
+            return session with { AwaitsSwappedPartner = await IsNextSession(db, person, id, cancel) };
         }
 
         if (session is not { IsAlone: true, IsEnded: false })
@@ -84,7 +84,7 @@ public sealed class MockSessions(
         var interviews = await ShortMocks.Load(db, person, cancel);
         return session with
         {
-            OtherRounds = await MockSessionStore.ListOtherRounds(db, person, session.Mock, id, cancel),
+            OtherSessions = await MockSessionStore.ListOtherSessions(db, person, session.Mock, id, cancel),
             SeenDrills = [.. interviews.Select(interview => interview.Drill).OfType<SeenDrill>()],
         };
     }
@@ -137,9 +137,9 @@ public sealed class MockSessions(
         }
     }
 
-    /// <summary>Creates a second round with the participants' roles swapped and another mock interview.</summary>
-    /// <remarks>The partner's seat stays open for <see cref="MockInvitations.JoinNextRound"/>.</remarks>
-    /// <returns>The new round's ID, which is also recorded in the first round.</returns>
+    /// <summary>Creates a second session with the participants' roles swapped and another mock interview.</summary>
+    /// <remarks>The partner's seat stays open for <see cref="MockInvitations.JoinNextSession"/>.</remarks>
+    /// <returns>The new session's ID, which is also recorded in the first session.</returns>
     public async Task<MockCommandResult<Guid?>> Swap(
         Guid user, Guid id, string mock, CancellationToken cancel = default)
     {
@@ -158,7 +158,7 @@ public sealed class MockSessions(
             }
 
             var before = await db.MockSessions.SingleAsync(row => row.Id == id);
-            var row = CreateSwappedRound(before, session.Role, mock, now);
+            var row = CreateSwappedSession(before, session.Role, mock, now);
             var swapped = new NewMockEvent(session.Role, MockEventKind.Swapped, $"{row.Id}");
             var outcome = await MockEventStore.Append(db, session, [swapped], now);
             if (outcome != MockOutcome.Succeeded)
@@ -174,7 +174,7 @@ public sealed class MockSessions(
 
     /// <summary>
     /// Deletes an interview for both participants. The candidate can do this, or the interviewer if there's no
-    /// candidate. A matched round must have ended.
+    /// candidate. A matched session must have ended.
     /// </summary>
     /// <returns><see cref="MockOutcome.NotFound"/> unless it's an interview that the user can delete.</returns>
     public Task<MockOutcome> Delete(Guid user, Guid id, CancellationToken cancel = default) =>
@@ -196,7 +196,7 @@ public sealed class MockSessions(
             return MockOutcome.Succeeded;
         }, cancel);
 
-    private static MockSessionRow CreateSwappedRound(
+    private static MockSessionRow CreateSwappedSession(
         MockSessionRow before, MockRole oldRole, string mock, DateTimeOffset now) => new()
         {
             Id = Guid.CreateVersion7(now),
@@ -209,8 +209,8 @@ public sealed class MockSessions(
             CreatedAt = now,
         };
 
-    /// <summary>Whether a swap in one of the user's other rounds created this one.</summary>
-    private static Task<bool> IsNextRound(InterviewDb db, Guid user, Guid id, CancellationToken cancel)
+    /// <summary>Whether a swap in one of the user's other sessions created this one.</summary>
+    private static Task<bool> IsNextSession(InterviewDb db, Guid user, Guid id, CancellationToken cancel)
     {
         var text = $"{id}";
         return MockSeats.QueryForUser(db, user)
@@ -224,8 +224,8 @@ public sealed class MockSessions(
     {
         var now = time.GetNow();
         var id = expected.Id;
-        var startsRound = events.Any(next => next.Kind == MockEventKind.Started);
-        var snapshot = startsRound ? bank.CreateSnapshot(expected.Mock) : null;
+        var startsSession = events.Any(next => next.Kind == MockEventKind.Started);
+        var snapshot = startsSession ? bank.CreateSnapshot(expected.Mock) : null;
         return transactions.Run<MockOutcome?>(async db =>
         {
             var session = await MockSessionStore.LockAndLoad(db, user, id);

@@ -1,6 +1,6 @@
 using Interview.Data.Model;
 using Interview.Data.Writing;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Mocks;

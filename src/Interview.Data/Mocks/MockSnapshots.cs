@@ -6,7 +6,9 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Mocks;
 
-/// <summary>Stores the mock or exercise that a round started with. Rounds with the same text share one row.</summary>
+/// <summary>
+/// Stores the mock or exercise that a session started with. Sessions with the same text share one row.
+/// </summary>
 /// <remarks>Events refer to prompts and rubric points by position, so they only make sense with that text.</remarks>
 internal static class MockSnapshots
 {
@@ -15,7 +17,7 @@ internal static class MockSnapshots
     // Keyed by content hash, so an entry is never stale.
     private static readonly ConcurrentDictionary<string, string> Cache = new(StringComparer.Ordinal);
 
-    public static async Task Save(InterviewDb db, IQueryable<MockSessionRow> rounds, string mock, string snapshot)
+    public static async Task Save(InterviewDb db, IQueryable<MockSessionRow> sessions, string mock, string snapshot)
     {
         var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(snapshot)));
         await db.Database.ExecuteSqlAsync(
@@ -23,20 +25,20 @@ internal static class MockSnapshots
             INSERT INTO contents (hash, question_id, source, reader_version) VALUES ({hash}, {mock}, {snapshot}, 1)
             ON CONFLICT DO NOTHING
             """);
-        await MockSeats.MarkParticipantsChanged(db, rounds);
-        await rounds.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ContentHash, hash));
+        await MockSeats.MarkParticipantsChanged(db, sessions);
+        await sessions.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ContentHash, hash));
     }
 
-    /// <summary>Returns the snapshots of some rounds, by round. Rounds without one are skipped.</summary>
+    /// <summary>Returns the snapshots of some sessions, by session. Sessions without one are skipped.</summary>
     public static async Task<Dictionary<Guid, string>> Load(
-        InterviewDb db, IEnumerable<MockSessionRow> rounds, CancellationToken cancel)
+        InterviewDb db, IEnumerable<MockSessionRow> sessions, CancellationToken cancel)
     {
         var snapshots = new Dictionary<Guid, string>();
-        foreach (var round in rounds)
+        foreach (var session in sessions)
         {
-            if (round.ContentHash is { } hash)
+            if (session.ContentHash is { } hash)
             {
-                snapshots[round.Id] = Cache.GetValueOrDefault(hash) ?? await Read(db, hash, cancel);
+                snapshots[session.Id] = Cache.GetValueOrDefault(hash) ?? await Read(db, hash, cancel);
             }
         }
 

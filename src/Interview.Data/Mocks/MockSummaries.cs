@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Data.Model;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Mocks;
@@ -8,7 +8,7 @@ namespace Interview.Data.Mocks;
 /// <summary>Lists a user's mock interviews and their grades.</summary>
 public sealed class MockSummaries(IDbContextFactory<InterviewDb> contexts)
 {
-    /// <summary>Starts the text of a review event that holds a round's result.</summary>
+    /// <summary>Starts the text of a review event that holds a session's result.</summary>
     private const string ResultTag = "result ";
 
     /// <summary>Lists summaries of a user's interviews, newest first.</summary>
@@ -24,7 +24,7 @@ public sealed class MockSummaries(IDbContextFactory<InterviewDb> contexts)
             .OrderByDescending(row => row.Id)
             .Select(row => new
             {
-                Round = row,
+                Session = row,
                 IsStarted = db.MockEvents.Any(
                     eventRow => eventRow.SessionId == row.Id && eventRow.Kind == MockEventKind.Started),
                 EndedAt = db.MockEvents
@@ -32,21 +32,21 @@ public sealed class MockSummaries(IDbContextFactory<InterviewDb> contexts)
                     .Min(eventRow => (DateTimeOffset?)eventRow.At),
             })
             .ToListAsync(cancel);
-        var snapshots = await MockSnapshots.Load(db, rows.Select(row => row.Round), cancel);
+        var snapshots = await MockSnapshots.Load(db, rows.Select(row => row.Session), cancel);
         var summaries = rows.Select(row => new MockSummary(
-            row.Round.Id,
-            row.Round.Mock,
-            row.Round.Level,
-            row.Round.Minutes,
-            row.Round.CandidateId == person ? MockRole.Candidate : MockRole.Interviewer,
-            row.Round.ScheduledFor,
-            row.Round.CreatedAt,
+            row.Session.Id,
+            row.Session.Mock,
+            row.Session.Level,
+            row.Session.Minutes,
+            row.Session.CandidateId == person ? MockRole.Candidate : MockRole.Interviewer,
+            row.Session.ScheduledFor,
+            row.Session.CreatedAt,
             row.IsStarted,
             row.EndedAt is not null)
         {
             EndedAt = row.EndedAt,
-            Snapshot = snapshots.GetValueOrDefault(row.Round.Id),
-            IsGradedWithFriend = row.Round is { InviteKey: not null, MatchId: null, FrozenReport: null },
+            Snapshot = snapshots.GetValueOrDefault(row.Session.Id),
+            IsGradedWithFriend = row.Session is { InviteKey: not null, MatchId: null, FrozenReport: null },
         });
         return [.. summaries];
     }
@@ -57,11 +57,11 @@ public sealed class MockSummaries(IDbContextFactory<InterviewDb> contexts)
     public async Task<ILookup<Guid, MockEvent>> ListGrades(Guid person, CancellationToken cancel = default)
     {
         await using var db = await contexts.CreateDbContextAsync(cancel);
-        var finishedRounds = MockSeats.QueryForUser(db, person)
+        var finishedSessions = MockSeats.QueryForUser(db, person)
             .Where(
                 row => db.MockEvents.Any(
                     eventRow => eventRow.SessionId == row.Id && eventRow.Kind == MockEventKind.Ended));
-        var marks = await finishedRounds
+        var marks = await finishedSessions
             .Join(db.MockEvents, row => row.Id, eventRow => eventRow.SessionId, (_, eventRow) => eventRow)
             .Where(eventRow => eventRow.Kind == MockEventKind.Marked
                 || (eventRow.Kind == MockEventKind.Reviewed && eventRow.Text.StartsWith(ResultTag)))

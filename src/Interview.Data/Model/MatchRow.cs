@@ -15,11 +15,11 @@ internal sealed class MatchRow
 
     public DateTimeOffset StartsAt { get; set; }
 
-    /// <summary>The number of rounds: two if the partners interview each other; otherwise, one.</summary>
+    /// <summary>The number of sessions: two if the partners interview each other; otherwise, one.</summary>
     [Column("rounds")]
-    public required int Rounds { get; init; }
+    public required int Sessions { get; init; }
 
-    /// <summary>The planned duration of each round.</summary>
+    /// <summary>The planned duration of each session.</summary>
     public int Minutes { get; set; }
 
     /// <summary>The deadline for accepting the proposal.</summary>
@@ -46,7 +46,7 @@ internal sealed class MatchRow
     /// <summary>The participants: two, unless one has deleted their account.</summary>
     public List<MatchSeatRow> Seats { get; init; } = [];
 
-    public TimeSlot Slot => new(StartsAt, Rounds, Minutes);
+    public TimeSlot Slot => new(StartsAt, Sessions, Minutes);
 
     /// <summary>Whether both partners ever accepted the match, and so know each other's names.</summary>
     public bool WasAgreed => Seats.Exists(seat => seat.Mock is not null);

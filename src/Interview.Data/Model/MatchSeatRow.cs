@@ -1,6 +1,6 @@
 using System.ComponentModel.DataAnnotations.Schema;
 using Interview.Data.Partners;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Practice.Partners;
 
 namespace Interview.Data.Model;
@@ -21,7 +21,7 @@ internal sealed class MatchSeatRow
     /// </summary>
     public required bool WasLooking { get; init; }
 
-    /// <summary>Whether the user is the interviewer in the first round.</summary>
+    /// <summary>Whether the user is the interviewer in the first session.</summary>
     public bool AsksFirst { get; set; }
 
     /// <summary>The user's design problem, or null until both accept or if the user only interviews.</summary>
@@ -29,7 +29,7 @@ internal sealed class MatchSeatRow
 
     /// <summary>The mock interview in which the user is the candidate, or null until the room is opened.</summary>
     [Column("round_id")]
-    public Guid? RoundId { get; set; }
+    public Guid? SessionId { get; set; }
 
     public bool HasAgreed { get; set; }
 
@@ -58,7 +58,7 @@ internal sealed class MatchSeatRow
     /// <summary>Whether the match was canceled and the user hasn't opened its page since.</summary>
     public bool IsUnaware { get; set; }
 
-    /// <summary>Whether the user left after their own round began but before interviewing their partner.</summary>
+    /// <summary>Whether the user left after their own session began but before interviewing their partner.</summary>
     public bool OwesInterview { get; set; }
 
     /// <summary>Whether the user honored the match, or null if it doesn't count toward attendance.</summary>
@@ -98,9 +98,9 @@ internal sealed class MatchSeatRow
     /// </summary>
     public bool MayNotKnow => RemindAt > Match.StartsAt - Deadlines.ToCancel;
 
-    /// <summary>Whether the user is the interviewer in any round.</summary>
-    public bool Asks => AsksFirst || Match.Rounds == 2;
+    /// <summary>Whether the user is the interviewer in any session.</summary>
+    public bool Asks => AsksFirst || Match.Sessions == 2;
 
-    /// <summary>Whether the user is the candidate in any round.</summary>
-    public bool Answers => !AsksFirst || Match.Rounds == 2;
+    /// <summary>Whether the user is the candidate in any session.</summary>
+    public bool Answers => !AsksFirst || Match.Sessions == 2;
 }

@@ -1,4 +1,4 @@
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 
 namespace Interview.Data.Model;
 
@@ -21,7 +21,7 @@ internal sealed class MockSessionRow
     public Guid? CandidateId { get; init; }
 
     /// <summary>
-    /// The interviewer, or null in a solo round, if the seat is open, or if the user deleted their data.
+    /// The interviewer, or null in a solo mock, if the seat is open, or if the user deleted their data.
     /// </summary>
     public Guid? InterviewerId { get; init; }
 
@@ -38,7 +38,7 @@ internal sealed class MockSessionRow
     /// <summary>Whether a hiring team hosted it. No such row is left once the database is upgraded.</summary>
     public bool IsAssessed { get; init; }
 
-    /// <summary>The match that this round belongs to, or null unless the app matched the partners.</summary>
+    /// <summary>The match that this session belongs to, or null unless the app matched the partners.</summary>
     public Guid? MatchId { get; init; }
 
     /// <summary>A <c>FrozenReport</c> as JSON, which is shown instead of a report built from the events.</summary>

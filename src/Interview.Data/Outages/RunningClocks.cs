@@ -12,9 +12,9 @@ public sealed class RunningClocks(IDbContextFactory<InterviewDb> contexts, Chang
     /// <summary>An invitation has days to run, so it's enough to know the hour in which an outage began.</summary>
     private static readonly TimeSpan InvitationInterval = TimeSpan.FromHours(1);
 
-    private static readonly TimeSpan RoundScanInterval = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan MockScanInterval = TimeSpan.FromSeconds(30);
 
-    private volatile RoundScan? _lastScan;
+    private volatile MockScan? _lastScan;
 
     /// <summary>Queries the sessions whose clock hadn't stopped by a given time.</summary>
     internal static IQueryable<SessionRow> QuerySessions(InterviewDb db, DateTimeOffset at) =>
@@ -30,7 +30,7 @@ public sealed class RunningClocks(IDbContextFactory<InterviewDb> contexts, Chang
         await using var db = await contexts.CreateDbContextAsync(cancel);
         return await QuerySessions(db, since).AnyAsync(cancel)
             || await HasInvitationDue(db, since, now, cancel)
-            || await HasRunningRound(db, since, cancel);
+            || await HasRunningMock(db, since, cancel);
     }
 
     private static Task<bool> HasInvitationDue(
@@ -52,15 +52,15 @@ public sealed class RunningClocks(IDbContextFactory<InterviewDb> contexts, Chang
     }
 
     /// <summary>
-    /// The query reads every round's events, so its result is reused. A clock can only start with a published change.
+    /// The query reads every session's events, so its result is reused. A clock can only start with a published change.
     /// </summary>
-    private async Task<bool> HasRunningRound(InterviewDb db, DateTimeOffset since, CancellationToken cancel)
+    private async Task<bool> HasRunningMock(InterviewDb db, DateTimeOffset since, CancellationToken cancel)
     {
         var changeCount = changes.PublishedCount;
         if (_lastScan is { } last)
         {
             var isCurrent = last.IsRunning
-                ? time.GetElapsedTime(last.Timestamp) < RoundScanInterval
+                ? time.GetElapsedTime(last.Timestamp) < MockScanInterval
                 : last.ChangeCount == changeCount;
             if (isCurrent)
             {
@@ -69,9 +69,9 @@ public sealed class RunningClocks(IDbContextFactory<InterviewDb> contexts, Chang
         }
 
         var isRunning = await MockOutages.IsAnyRunning(db, since, cancel);
-        _lastScan = new RoundScan(isRunning, changeCount, time.GetTimestamp());
+        _lastScan = new MockScan(isRunning, changeCount, time.GetTimestamp());
         return isRunning;
     }
 
-    private sealed record RoundScan(bool IsRunning, long ChangeCount, long Timestamp);
+    private sealed record MockScan(bool IsRunning, long ChangeCount, long Timestamp);
 }

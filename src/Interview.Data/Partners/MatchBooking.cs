@@ -21,10 +21,10 @@ internal static class MatchBooking
         {
             Id = Guid.CreateVersion7(work.Now),
             Kind = kind,
-            Rounds = slot.Rounds,
+            Sessions = slot.Sessions,
             CallKey = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(16)),
         };
-        var asksFirst = slot.Rounds == 2
+        var asksFirst = slot.Sessions == 2
             ? TurnOrder.AsksFirst(first.Experience, other.Experience)
             : first.Seeker.WantsToAsk && other.Seeker.WantsToAnswer;
         match.Seats.AddRange(CreateSeat(match, first, asksFirst), CreateSeat(match, other, !asksFirst));

@@ -7,13 +7,13 @@ namespace Interview.Data.Partners;
 /// <summary>Exchanges feedback between partners. It's revealed once both have sent it, or after a day.</summary>
 public sealed class MatchFeedback(MatchStore store)
 {
-    /// <summary>Submits a user's feedback on the round they conducted. It can be sent only once.</summary>
+    /// <summary>Submits a user's feedback on the session they conducted. It can be sent only once.</summary>
     public Task<MatchOutcome> Send(
         Guid user, Guid match, PartnerFeedback feedback, CancellationToken cancel = default) =>
         store.Update(user, match, async (work, seat) =>
         {
             var view = await MatchViewBuilder.Build(work, seat);
-            if (view.RoundToRate is null)
+            if (view.SessionToRate is null)
             {
                 return MatchOutcome.FeedbackNotDue;
             }

@@ -42,7 +42,7 @@ public enum MatchOutcome
     /// <summary>The text exceeds <see cref="PartnerReports.MaxTextLength"/>.</summary>
     ReportTooLong,
 
-    /// <summary>The user has no finished round left to give feedback on.</summary>
+    /// <summary>The user has no finished session left to give feedback on.</summary>
     FeedbackNotDue,
 
     /// <summary>The feedback lacks a recommendation or something to work on.</summary>

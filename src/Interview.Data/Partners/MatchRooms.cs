@@ -7,7 +7,7 @@ namespace Interview.Data.Partners;
 public sealed class MatchRooms(MatchStore store)
 {
     /// <summary>Admits a user to a match's room, which opens ten minutes before the start.</summary>
-    /// <returns>The current round's ID, or null if the room isn't open.</returns>
+    /// <returns>The current session's ID, or null if the room isn't open.</returns>
     public Task<Guid?> Enter(Guid user, Guid match, CancellationToken cancel = default) =>
         store.Update(user, match, async (work, seat) =>
         {
@@ -18,7 +18,7 @@ public sealed class MatchRooms(MatchStore store)
 
             if (await work.FindPair(seat) is not var (own, other) || !PartnerFit.MayMeet(own.Seeker, other.Seeker))
             {
-                await MatchRounds.ConvertToSolo(work, seat.Match, stays: null);
+                await MatchSessions.ConvertToSolo(work, seat.Match, stays: null);
                 await MatchBooking.End(work, seat.Match, MatchState.Canceled);
                 return null;
             }
@@ -27,8 +27,8 @@ public sealed class MatchRooms(MatchStore store)
             seat.RemindAt = null;
             seat.Note = null;
             await RecordPresence(work, seat, isEntering: true);
-            var round = await MatchRounds.FindCurrent(work.Db, seat.Match);
-            return round?.Id;
+            var session = await MatchSessions.FindCurrent(work.Db, seat.Match);
+            return session?.Id;
         }, cancel);
 
     /// <summary>
@@ -62,7 +62,7 @@ public sealed class MatchRooms(MatchStore store)
         {
             if (IsConfirmationOverdue(seat.Other, work.Now))
             {
-                await MatchRounds.ConvertToSolo(work, seat.Match, stays: null);
+                await MatchSessions.ConvertToSolo(work, seat.Match, stays: null);
                 await MatchBooking.End(work, seat.Match, MatchState.Canceled, by: seat.Other);
                 seat.IsUnaware = false;
                 seat.News = null;
@@ -120,12 +120,12 @@ public sealed class MatchRooms(MatchStore store)
         {
             var isNoShow = canMiss && IsTooLateToCancel(seat, now);
             seat.IsKept = isNoShow ? false : null;
-            await MatchRounds.ConvertToSolo(work, match, stays: null);
+            await MatchSessions.ConvertToSolo(work, match, stays: null);
             await MatchBooking.End(work, match, MatchState.Canceled, by: seat);
         }
     }
 
-    /// <summary>Records that a user is in the room. The round length is fixed once both are.</summary>
+    /// <summary>Records that a user is in the room. The session length is fixed once both are.</summary>
     private static async Task RecordPresence(MatchContext work, MatchSeatRow seat, bool isEntering)
     {
         var match = seat.Match;
@@ -134,7 +134,7 @@ public sealed class MatchRooms(MatchStore store)
         if (!match.HasBegun && (isEntering || isPartnerPresent))
         {
             match.HasBegun = isPartnerPresent;
-            await MatchRounds.AssignSeats(work, seat, match.Slot.MinutesFrom(work.Now)!.Value);
+            await MatchSessions.AssignSeats(work, seat, match.Slot.MinutesFrom(work.Now)!.Value);
         }
     }
 
@@ -147,21 +147,21 @@ public sealed class MatchRooms(MatchStore store)
             return;
         }
 
-        var round = await MatchRounds.FindCurrent(work.Db, match);
-        if (round is not { IsStarted: true })
+        var session = await MatchSessions.FindCurrent(work.Db, match);
+        if (session is not { IsStarted: true })
         {
-            // Between rounds, there's no clock to stop.
+            // Between sessions, there's no clock to stop.
             match.WaitsSince = null;
             return;
         }
 
-        var interviewer = round.Candidate.Other!.UserId;
+        var interviewer = session.Candidate.Other!.UserId;
         var hasJustDropped = !isPartnerPresent && match.WaitsSince is null;
         if (isPartnerPresent || hasJustDropped)
         {
             match.WaitsSince = isPartnerPresent ? null : work.Now;
-            await MatchRounds.SetClock(work, round, interviewer, runs: isPartnerPresent);
-            await MatchRounds.NotifyRooms(work.Db, match);
+            await MatchSessions.SetClock(work, session, interviewer, runs: isPartnerPresent);
+            await MatchSessions.NotifyRooms(work.Db, match);
         }
         else if (work.Now >= match.WaitsSince + Deadlines.ToReturn)
         {
@@ -176,11 +176,11 @@ public sealed class MatchRooms(MatchStore store)
     private static async Task LeaveEarly(MatchContext work, MatchSeatRow leaver)
     {
         var match = leaver.Match;
-        var rounds = await MatchRounds.ListForMatch(work.Db, match);
-        var isOnlyFirstOfTwoStarted = rounds.Count == 2 && rounds[0].IsStarted && !rounds[1].IsStarted;
-        leaver.OwesInterview = isOnlyFirstOfTwoStarted && rounds[0].Candidate == leaver;
+        var sessions = await MatchSessions.ListForMatch(work.Db, match);
+        var isOnlyFirstOfTwoStarted = sessions.Count == 2 && sessions[0].IsStarted && !sessions[1].IsStarted;
+        leaver.OwesInterview = isOnlyFirstOfTwoStarted && sessions[0].Candidate == leaver;
         match.Seats.ForEach(seat => seat.IsKept = true);
-        await MatchRounds.ConvertToSolo(work, match, stays: leaver.Other);
+        await MatchSessions.ConvertToSolo(work, match, stays: leaver.Other);
         await MatchBooking.End(work, match, MatchState.Left, by: leaver);
     }
 }

@@ -35,7 +35,7 @@ internal static class MatchTimeouts
         }
         else if (HasDeletedParticipant(match))
         {
-            await MatchRounds.ConvertToSolo(work, match, stays: match.Seats.FirstOrDefault());
+            await MatchSessions.ConvertToSolo(work, match, stays: match.Seats.FirstOrDefault());
             await MatchBooking.End(work, match, MatchState.Canceled);
         }
         else if (match.HasBegun)
@@ -77,7 +77,7 @@ internal static class MatchTimeouts
             }
         }
 
-        await MatchRounds.ConvertToSolo(work, match, stays: null);
+        await MatchSessions.ConvertToSolo(work, match, stays: null);
         await MatchBooking.End(work, match, MatchState.Missed);
     }
 
@@ -104,10 +104,10 @@ internal static class MatchTimeouts
     {
         var bothSeenAt = match.Seats.Min(seat => seat.SeenAt);
         var quietSince = bothSeenAt > match.Slot.End ? bothSeenAt.Value : match.Slot.End;
-        if (work.Now >= quietSince + Overtime || await MatchRounds.FindCurrent(work.Db, match) is null)
+        if (work.Now >= quietSince + Overtime || await MatchSessions.FindCurrent(work.Db, match) is null)
         {
             match.Seats.ForEach(seat => seat.IsKept = true);
-            await MatchRounds.ConvertToSolo(work, match, stays: null);
+            await MatchSessions.ConvertToSolo(work, match, stays: null);
             await MatchBooking.End(work, match, MatchState.Held);
         }
     }

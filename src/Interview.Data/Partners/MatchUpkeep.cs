@@ -62,7 +62,7 @@ public sealed class MatchUpkeep(MatchStore store, EmailQueue emails, ILogger<Mat
             await MatchTimeouts.Advance(work, match);
             if (barred.Contains(id) && match.EndedAt is null)
             {
-                await MatchRounds.ConvertToSolo(work, match, stays: null);
+                await MatchSessions.ConvertToSolo(work, match, stays: null);
                 var endState = match.State == MatchState.Agreed ? MatchState.Canceled : MatchState.Withdrawn;
                 await MatchBooking.End(work, match, endState);
             }

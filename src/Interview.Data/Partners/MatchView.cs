@@ -1,4 +1,4 @@
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 
 namespace Interview.Data.Partners;
 
@@ -21,7 +21,7 @@ public sealed record MatchView(Guid Id, MatchOrigin Kind, MatchState State, Matc
     /// <summary>Alternative times at which both partners are available.</summary>
     public IReadOnlyList<MatchTime> OtherTimes { get; init; } = [];
 
-    /// <summary>Whether the user is the interviewer in the first round.</summary>
+    /// <summary>Whether the user is the interviewer in the first session.</summary>
     public bool AsksFirst { get; init; }
 
     /// <summary>
@@ -71,17 +71,17 @@ public sealed record MatchView(Guid Id, MatchOrigin Kind, MatchState State, Matc
     /// <summary>Whether the partner is over five minutes late.</summary>
     public bool IsPartnerLate { get; init; }
 
-    /// <summary>When the round stops waiting for an absent partner, or null if no one is absent.</summary>
+    /// <summary>When the session stops waiting for an absent partner, or null if no one is absent.</summary>
     public DateTimeOffset? TakeoverAt { get; init; }
 
-    /// <summary>The round in which the user is the candidate, or null until it starts.</summary>
-    public Guid? OwnRound { get; init; }
+    /// <summary>The session in which the user is the candidate, or null until it starts.</summary>
+    public Guid? OwnSession { get; init; }
 
-    /// <summary>Whether the user's round as the candidate has ended.</summary>
-    public bool IsOwnRoundOver { get; init; }
+    /// <summary>Whether the user's session as the candidate has ended.</summary>
+    public bool IsOwnSessionOver { get; init; }
 
-    /// <summary>The finished round that the user conducted and still owes feedback on, if any.</summary>
-    public Guid? RoundToRate { get; init; }
+    /// <summary>The finished session that the user conducted and still owes feedback on, if any.</summary>
+    public Guid? SessionToRate { get; init; }
 
     /// <summary>The partner's feedback, or null until it's revealed.</summary>
     public PartnerFeedback? Feedback { get; init; }
@@ -101,6 +101,6 @@ public sealed record MatchView(Guid Id, MatchOrigin Kind, MatchState State, Matc
     /// <summary>Whether the user has reported the partner.</summary>
     public bool HasReported { get; init; }
 
-    /// <summary>Whether the user is the candidate in any round.</summary>
-    public bool Answers => !AsksFirst || Time.Rounds == 2;
+    /// <summary>Whether the user is the candidate in any session.</summary>
+    public bool Answers => !AsksFirst || Time.Sessions == 2;
 }

@@ -33,7 +33,7 @@ internal static class MatchViewBuilder
             IsNeverAgain = seat.IsNeverAgain,
             HasReported = seat.Report is not null,
         };
-        view = WithRounds(view, seat, await MatchRounds.ListForMatch(work.Db, match));
+        view = WithSessions(view, seat, await MatchSessions.ListForMatch(work.Db, match));
         return view.State == MatchState.Agreed ? WithBookingDetails(view, seat, work.Now) : view;
     }
 
@@ -49,7 +49,7 @@ internal static class MatchViewBuilder
         var (own, other) = both.Value;
         var commonTime = own.Seeker.Free.Intersect(other.Seeker.Free);
         var earliestStart = now + PartnerFit.GetNotice(own.Seeker, other.Seeker);
-        return PartnerFit.FindSlots(commonTime, seat.Match.Rounds, earliestStart);
+        return PartnerFit.FindSlots(commonTime, seat.Match.Sessions, earliestStart);
     }
 
     /// <summary>
@@ -89,19 +89,19 @@ internal static class MatchViewBuilder
         return match.State == MatchState.Proposed || now <= match.StartsAt - Deadlines.ToCancel;
     }
 
-    private static MatchView WithRounds(MatchView view, MatchSeatRow seat, List<MatchRound> rounds)
+    private static MatchView WithSessions(MatchView view, MatchSeatRow seat, List<MatchSession> sessions)
     {
-        var ownRound = rounds.Find(round => round.Candidate == seat && round.IsStarted);
-        var conductedRound =
-            rounds.Find(round => round.Candidate != seat && round is { IsEnded: true, IsAlone: false });
+        var ownSession = sessions.Find(session => session.Candidate == seat && session.IsStarted);
+        var conductedSession =
+            sessions.Find(session => session.Candidate != seat && session is { IsEnded: true, IsAlone: false });
         var isOver =
-            view.State == MatchState.Agreed && seat.Match.HasBegun && rounds.TrueForAll(round => round.IsEnded);
+            view.State == MatchState.Agreed && seat.Match.HasBegun && sessions.TrueForAll(session => session.IsEnded);
         return view with
         {
             State = isOver ? MatchState.Held : view.State,
-            OwnRound = ownRound?.Id,
-            IsOwnRoundOver = ownRound is { IsEnded: true },
-            RoundToRate = seat is { HasSentFeedback: false, Report: null } ? conductedRound?.Id : null,
+            OwnSession = ownSession?.Id,
+            IsOwnSessionOver = ownSession is { IsEnded: true },
+            SessionToRate = seat is { HasSentFeedback: false, Report: null } ? conductedSession?.Id : null,
             Feedback = seat.FeedbackShownAt is null ? null : PartnerFeedback.FromJson(seat.Feedback!),
         };
     }

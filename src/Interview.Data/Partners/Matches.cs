@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Partners;
 
-/// <summary>Reads a user's matches, and handles their actions before and after the rounds.</summary>
+/// <summary>Reads a user's matches, and handles their actions before and after the sessions.</summary>
 public sealed class Matches(MatchStore store)
 {
     /// <summary>The maximum length of a meeting link.</summary>
@@ -39,7 +39,7 @@ public sealed class Matches(MatchStore store)
 
     /// <summary>Accepts a proposal, or confirms a booked match.</summary>
     /// <param name="designs">The available design problems, most commonly asked first.</param>
-    /// <param name="isShort">Whether an instant match should use short rounds.</param>
+    /// <param name="isShort">Whether an instant match should use short sessions.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<MatchOutcome> Accept(
         Guid user,
@@ -130,7 +130,7 @@ public sealed class Matches(MatchStore store)
             }
 
             seat.Match.Link = address;
-            await MatchRounds.NotifyRooms(work.Db, seat.Match);
+            await MatchSessions.NotifyRooms(work.Db, seat.Match);
             return MatchOutcome.Succeeded;
         }, cancel);
 

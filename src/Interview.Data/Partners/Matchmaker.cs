@@ -1,4 +1,4 @@
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Practice.Partners;
 using Microsoft.Extensions.Logging;
 
@@ -171,7 +171,7 @@ public sealed class Matchmaker(MatchStore store, ILogger<Matchmaker> log)
             return;
         }
 
-        if (PartnerFit.CountRounds(seeker.Seeker, other.Seeker) == slot.Rounds)
+        if (PartnerFit.CountSessions(seeker.Seeker, other.Seeker) == slot.Sessions)
         {
             other.Row.AskedAt = work.Now;
             MatchBooking.Propose(work, MatchOrigin.Asked, (seeker, other), slot, isWanted: true);

@@ -4,7 +4,7 @@ using System.Text.Json.Serialization;
 
 namespace Interview.Data.Partners;
 
-/// <summary>An interviewer's feedback to their partner after a round.</summary>
+/// <summary>An interviewer's feedback to their partner after a session.</summary>
 /// <param name="Hire">The hiring recommendation at the candidate's level.</param>
 /// <param name="Strengths">Two things that the candidate did well.</param>
 /// <param name="Change">The one thing to change.</param>

@@ -35,7 +35,7 @@ public sealed class PartnerProfiles(MatchStore store)
             return new PartnerHome(await work.People.GetAccessWithoutProfile(id));
         }
 
-        var compatible = all.FindAll(other => PartnerFit.CountRounds(own.Seeker, other.Seeker) > 0);
+        var compatible = all.FindAll(other => PartnerFit.CountSessions(own.Seeker, other.Seeker) > 0);
         return BuildHome(own, compatible, now);
     }, cancel);
 

@@ -35,7 +35,7 @@ public sealed class PartnerQueue(MatchStore store, ITransactionRunner transactio
         var match = FindCurrentMatch(own, now);
         await RenewPlace(own, match, now, cancel);
         var others = queue.FindAll(
-            other => FindCurrentMatch(other, now) is null && PartnerFit.CountRounds(own.Seeker, other.Seeker) > 0);
+            other => FindCurrentMatch(other, now) is null && PartnerFit.CountSessions(own.Seeker, other.Seeker) > 0);
         if (match is null && QueueMatching.Offer(ToQueuedSeeker(own), others.Select(ToQueuedSeeker), now) is { } offer)
         {
             match = await store.Update(work => Propose(work, user, offer.Partner.Id), cancel);

@@ -1,4 +1,4 @@
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Mocks.Solo;
 using Interview.Playback.Formatting;
 using Interview.Questions.Mocks;
@@ -12,38 +12,38 @@ namespace Interview.Mocks.Conversation;
 public sealed record AnswerGuidance(string Asked, string Answer, string? IfStuck)
 {
     /// <summary>Returns guidance for the interviewer's latest question, or null if the script has no answer.</summary>
-    public static AnswerGuidance? Find(Round round)
+    public static AnswerGuidance? Find(MockState state)
     {
-        var question = round.Lines.LastOrDefault(ExpectsAnswer);
+        var question = state.Lines.LastOrDefault(ExpectsAnswer);
         if (question?.Cue is not { } cue)
         {
             return null;
         }
 
-        var answer = FindAnswer(round, cue);
+        var answer = FindAnswer(state, cue);
         if (string.IsNullOrEmpty(answer))
         {
             return null;
         }
 
-        var easierQuestion = cue.Move == CueKind.Dive ? round.Script.Dives[cue.Number].Easier : null;
+        var easierQuestion = cue.Move == CueKind.Dive ? state.Script.Dives[cue.Number].Easier : null;
         return new AnswerGuidance(question.Words, answer, easierQuestion);
     }
 
     /// <summary>States the range in which each estimate is right.</summary>
-    internal static string DescribeEstimates(Round round) => string.Join(' ', round.Script.Numbers.Select(number =>
+    internal static string DescribeEstimates(MockState state) => string.Join(' ', state.Script.Numbers.Select(number =>
         $"{EstimateStep.GetLabel(number)}: {FormatRange(number.From, number.To)}."));
 
     private static bool ExpectsAnswer(TranscriptLine line) =>
         line is { Cue.IsAside: false, Words: not "" } or { Cue.Move: CueKind.Stage };
 
-    private static string? FindAnswer(Round round, Cue cue)
+    private static string? FindAnswer(MockState state, Cue cue)
     {
-        var prompt = round.Mock.Stages[round.Stage].Prompts.ElementAtOrDefault(cue.Number);
+        var prompt = state.Mock.Stages[state.Stage].Prompts.ElementAtOrDefault(cue.Number);
         return cue.Move switch
         {
-            CueKind.Stage => FindStageAnswer(round),
-            CueKind.Point => round.Mock.FindPoint(MockPlace.Read(cue.About))?.Plain,
+            CueKind.Stage => FindStageAnswer(state),
+            CueKind.Point => state.Mock.FindPoint(MockPlace.Read(cue.About))?.Plain,
             CueKind.Dive => FindAnswerForLevel() ?? prompt?.Answer?.Plain,
             CueKind.Harder or CueKind.Cost =>
                 string.Join(' ', prompt?.Levels.Skip(1).Select(level => level.Answer.Plain) ?? []),
@@ -56,13 +56,13 @@ public sealed record AnswerGuidance(string Asked, string Answer, string? IfStuck
         };
 
         string? FindAnswerForLevel() => prompt?.Levels
-            .FirstOrDefault(answer => answer.Level == LevelLabels.GetLabel(round.Session.Level))?.Answer.Plain;
+            .FirstOrDefault(answer => answer.Level == LevelLabels.GetLabel(state.Session.Level))?.Answer.Plain;
     }
 
-    private static string? FindStageAnswer(Round round) => round.Mock.Stages[round.Stage].Name switch
+    private static string? FindStageAnswer(MockState state) => state.Mock.Stages[state.Stage].Name switch
     {
         MockPlan.Clarify => "Questions about the requirements. Answer only what they ask, and don't teach.",
-        MockPlan.Sizing => DescribeEstimates(round),
+        MockPlan.Sizing => DescribeEstimates(state),
         MockPlan.HighLevelDesign or MockPlan.Answer => "The points below. Let them talk: silence is fine.",
         _ => null,
     };

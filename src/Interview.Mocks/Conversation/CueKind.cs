@@ -22,7 +22,7 @@ public enum CueKind
     /// <summary>Gives the result of running the drawing, whose hash is the subject. A failure adds a second.</summary>
     DesignRun,
 
-    /// <summary>Says that the round is over.</summary>
+    /// <summary>Says that the session is over.</summary>
     Over,
 
     // Lines that close a question.

@@ -1,6 +1,6 @@
 using System.Globalization;
-using Interview.Mocks.Rounds;
 using Interview.Mocks.Runs;
+using Interview.Mocks.Sessions;
 using Interview.Questions.Scripts;
 
 namespace Interview.Mocks.Conversation;
@@ -60,9 +60,9 @@ public sealed record FixChoice(int Drill, FixOption? Option, string OriginalRun)
     }
 
     /// <summary>Lists the choices in order. Only the first one counts.</summary>
-    public static IReadOnlyList<FixChoice> ListForDrill(Round round, int drill) =>
+    public static IReadOnlyList<FixChoice> ListForDrill(MockState state, int drill) =>
     [
-        .. round.Session.Events.Select(mockEvent => Parse(round.Script, mockEvent))
+        .. state.Session.Events.Select(mockEvent => Parse(state.Script, mockEvent))
             .OfType<FixChoice>()
             .Where(choice => choice.Drill == drill),
     ];

@@ -1,28 +1,28 @@
 using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 
 namespace Interview.Mocks.Conversation;
 
 /// <summary>The fixes that a candidate can choose from, once their partner has shown a drill's run.</summary>
 /// <param name="Place">The drill.</param>
-/// <param name="Labels">The fixes that haven't been tried, shuffled for this round.</param>
+/// <param name="Labels">The fixes that haven't been tried, shuffled for this session.</param>
 public sealed record FixOptions(MockPlace Place, ImmutableArray<string> Labels, bool IsFirstTry)
 {
-    public static FixOptions? Find(Round round)
+    public static FixOptions? Find(MockState state)
     {
-        var cue = round.GetLines(CueKind.Curveball, CueKind.Run).LastOrDefault()?.Cue;
-        if (cue is null || round.Script.Drills.ElementAtOrDefault(cue.Number) is not { } drill)
+        var cue = state.GetLines(CueKind.Curveball, CueKind.Run).LastOrDefault()?.Cue;
+        if (cue is null || state.Script.Drills.ElementAtOrDefault(cue.Number) is not { } drill)
         {
             return null;
         }
 
-        var place = new MockPlace(round.LastStage, cue.Number);
-        var tried = FixChoice.ListForDrill(round, cue.Number).Select(choice => choice.Text).ToList();
+        var place = new MockPlace(state.LastStage, cue.Number);
+        var tried = FixChoice.ListForDrill(state, cue.Number).Select(choice => choice.Text).ToList();
         var untried = drill.Options.Select(fix => fix.Text).Except(tried, StringComparer.Ordinal);
-        var labels = Shuffle(round.Session.Id, untried);
-        if (labels.IsEmpty || !round.Session.Has(MockEventKind.Answered, place))
+        var labels = Shuffle(state.Session.Id, untried);
+        if (labels.IsEmpty || !state.Session.Has(MockEventKind.Answered, place))
         {
             return null;
         }
@@ -32,15 +32,15 @@ public sealed record FixOptions(MockPlace Place, ImmutableArray<string> Labels, 
     }
 
     /// <summary>Records a choice. An option that's no longer offered, as in a stale tab, is ignored.</summary>
-    public static NewMockEvent[] Choose(Round round, MockPlace place, string label)
+    public static NewMockEvent[] Choose(MockState state, MockPlace place, string label)
     {
-        var options = Find(round);
+        var options = Find(state);
         if (options?.Place != place || !options.Labels.Contains(label, StringComparer.Ordinal))
         {
             return [];
         }
 
-        var fixes = round.Script.Drills[place.Number].Options.ToList();
+        var fixes = state.Script.Drills[place.Number].Options.ToList();
         return [FixChoice.CreateEvent(place, fixes.FindIndex(fix => fix.Text == label))];
     }
 

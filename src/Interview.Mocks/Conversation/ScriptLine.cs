@@ -1,4 +1,4 @@
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 
 namespace Interview.Mocks.Conversation;
 
@@ -12,7 +12,7 @@ public sealed record ScriptLine(Cue Cue, string When, string Words, NewMockEvent
     /// <summary>The line's identifier in forms, which makes a double click idempotent.</summary>
     public string Key => $"{Cue.Move}:{Cue.About}";
 
-    /// <summary>Whether the line can be skipped. A line that advances the round can't.</summary>
+    /// <summary>Whether the line can be skipped. A line that advances the session can't.</summary>
     public bool IsOptional => Cue.Move is not (CueKind.Stage or CueKind.Over or CueKind.Talk);
 
     /// <summary>The events to record if the line is skipped: its cue with no visible text.</summary>

@@ -1,12 +1,12 @@
 using System.Collections.Immutable;
 using Interview.Mocks.Designs;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Questions.Mocks;
 using Interview.Questions.Scripts;
 
 namespace Interview.Mocks.Conversation;
 
-/// <summary>Reads the events of a round as a conversation, up to where its steps begin.</summary>
+/// <summary>Reads the events of a session as a conversation, up to where its steps begin.</summary>
 internal sealed class Transcript
 {
     private readonly MockInterview _mock;

@@ -3,7 +3,7 @@ using Interview.Questions.Mocks;
 
 namespace Interview.Mocks.Designs;
 
-/// <summary>Proves that a round's run tells the tempting design from the worked one, as a user draws them.</summary>
+/// <summary>Proves that a session's run tells the tempting design from the worked one, as a user draws them.</summary>
 public static class DrawingChecks
 {
     public static IEnumerable<Fault> FindFaults(QuestionBank bank) =>

@@ -5,7 +5,7 @@ using Interview.Simulation.Designs;
 
 namespace Interview.Mocks.Designs;
 
-/// <summary>A round's run of a drawing at the task's peak. Every box gets the machines that it needs.</summary>
+/// <summary>A session's run of a drawing at the task's peak. Every box gets the machines that it needs.</summary>
 /// <remarks>
 /// Only a hot key, a blocked queue, an overloaded single server, and a missing CDN fail. A flow whose result depends on
 /// a guess is left out, and asked about. One that isn't drawn is reported as untested.

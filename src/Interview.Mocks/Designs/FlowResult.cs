@@ -3,7 +3,7 @@ using Interview.Simulation.Designs;
 
 namespace Interview.Mocks.Designs;
 
-/// <summary>What a round's run says about one request, or about a drawing that can't run.</summary>
+/// <summary>What a session's run says about one request, or about a drawing that can't run.</summary>
 /// <param name="Detail">The arithmetic behind the sentence, about the same box.</param>
 public sealed record FlowResult(
     DrawingOutcome Outcome, string Headline, string Sentence, string Detail, string AdviceTitle, string Advice)

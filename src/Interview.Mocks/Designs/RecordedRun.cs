@@ -1,5 +1,5 @@
 using Interview.Mocks.Conversation;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Mocks.Whiteboards;
 
 namespace Interview.Mocks.Designs;
@@ -21,30 +21,30 @@ public sealed record RecordedRun(string Result, string Unjudged)
         return new(parts[0], parts.ElementAtOrDefault(1) ?? "");
     }
 
-    public static IReadOnlyList<RecordedRun> List(Round round) =>
-        [.. round.GetLines(CueKind.DesignRun).Select(line => Parse(line.Event.Text)).Where(run => run.Result != "")];
+    public static IReadOnlyList<RecordedRun> List(MockState state) =>
+        [.. state.GetLines(CueKind.DesignRun).Select(line => Parse(line.Event.Text)).Where(run => run.Result != "")];
 
     /// <summary>Whether the last run was of the drawing as it is now. Moving a box isn't a change.</summary>
-    public static bool IsCurrent(Round round) =>
-        round.GetLines(CueKind.DesignRun).LastOrDefault()?.Cue!.Subjects[0] is { } hash
-        && (hash == Hash(round.Board) || hash == DrawingFields.HashWithoutNotes(round.Board, GetSetup(round.Board)));
+    public static bool IsCurrent(MockState state) =>
+        state.GetLines(CueKind.DesignRun).LastOrDefault()?.Cue!.Subjects[0] is { } hash
+        && (hash == Hash(state.Board) || hash == DrawingFields.HashWithoutNotes(state.Board, GetSetup(state.Board)));
 
     /// <summary>Whether the last run ruled the drawing out. Up to data format 5, that wasn't recorded.</summary>
-    public static bool HasFailed(Round round) =>
-        round.GetLines(CueKind.DesignRun).LastOrDefault()?.Cue is { } cue && IsFailure(cue);
+    public static bool HasFailed(MockState state) =>
+        state.GetLines(CueKind.DesignRun).LastOrDefault()?.Cue is { } cue && IsFailure(cue);
 
     /// <summary>A run's cue holds the drawing's hash, followed by a tag if the run failed.</summary>
     internal static bool IsFailure(Cue cue) => cue.Subjects is [_, FailureTag];
 
     /// <summary>Runs the stored drawing. If the result is the same, only the drawing's hash is recorded.</summary>
-    public static NewMockEvent[] Record(Round round)
+    public static NewMockEvent[] Record(MockState state)
     {
-        if (!round.CanRunDesign || IsCurrent(round))
+        if (!state.CanRunDesign || IsCurrent(state))
         {
             return [];
         }
 
-        var result = DrawingRun.Create(round.Bank, round.Mock, round.GetDocumentText(MockDocument.Board));
+        var result = DrawingRun.Create(state.Bank, state.Mock, state.GetDocumentText(MockDocument.Board));
         if (result.Outcome == DrawingOutcome.Unread)
         {
             return [];
@@ -53,8 +53,8 @@ public sealed record RecordedRun(string Result, string Unjudged)
         var unjudged = string.Concat(DesignText.DescribeUnusedBoxes(result.Model));
         var detail = result.Outcome == DrawingOutcome.Fails ? result.Detail : "That isn't a pass.";
         var run = new RecordedRun($"{result.Summary}\n{detail}", Truncate(unjudged));
-        var words = List(round) is [.., var last] && run == last ? "" : run.Result + Separator + run.Unjudged;
-        var subject = result.Outcome == DrawingOutcome.Fits ? Hash(round.Board) : $"{Hash(round.Board)}+{FailureTag}";
+        var words = List(state) is [.., var last] && run == last ? "" : run.Result + Separator + run.Unjudged;
+        var subject = result.Outcome == DrawingOutcome.Fits ? Hash(state.Board) : $"{Hash(state.Board)}+{FailureTag}";
         return [new Cue(CueKind.DesignRun, subject).Say(words)];
     }
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Mocks.Estimates;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Questions;
 using Interview.Questions.Mocks;
 using Interview.Questions.Scripts;
@@ -19,8 +19,8 @@ public sealed class AnswerListener(QuestionBank bank, string answer)
     /// <summary>A check is a whole sentence with an example, so one word in common is often chance.</summary>
     private const int MinSharedWordsWithCheck = 2;
 
-    /// <summary>A round's notes cover a whole design, so most passages share a word or two with any point.</summary>
-    private const int MinSharedWordsInRound = 3;
+    /// <summary>A session's notes cover a whole design, so most passages share a word or two with any point.</summary>
+    private const int MinSharedWordsInSession = 3;
 
     /// <summary>An answer to a single question is already on its subject.</summary>
     private const int MinSharedWordsInAnswer = 1;
@@ -71,7 +71,7 @@ public sealed class AnswerListener(QuestionBank bank, string answer)
 
     /// <summary>One suggestion for each point of a stage's rubric.</summary>
     public ImmutableArray<PointSuggestion> Suggest(MockInterview mock, int stage) =>
-        Suggest(mock, stage, MinSharedWordsInRound);
+        Suggest(mock, stage, MinSharedWordsInSession);
 
     private ImmutableArray<PointSuggestion> Suggest(MockInterview mock, int stage, int minSharedWords)
     {

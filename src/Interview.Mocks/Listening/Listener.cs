@@ -9,7 +9,7 @@ namespace Interview.Mocks.Listening;
 /// <summary>
 /// Detects which rubric points a candidate's text seems to make. The candidate can override the result.
 /// </summary>
-/// <remarks>It's thread-safe, and shared by all rounds of a mock.</remarks>
+/// <remarks>It's thread-safe, and shared by all sessions of a mock.</remarks>
 public sealed class Listener
 {
     /// <summary>How many consecutive sentences can make a point together.</summary>

@@ -1,14 +1,14 @@
 using Interview.Mocks.Conversation;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Mocks.Solo;
 using Interview.Playback.Drawing;
 
 namespace Interview.Mocks.Prompts;
 
-/// <summary>Writes the brief with which the candidate's own AI assistant conducts a round.</summary>
+/// <summary>Writes the brief with which the candidate's own AI assistant conducts a session.</summary>
 /// <remarks>It leaves out the drills, so the assistant can't give them away.</remarks>
-/// <param name="roomUrl">The absolute URL of the round's room.</param>
-public sealed class AssistantBrief(SoloRound solo, string roomUrl)
+/// <param name="roomUrl">The absolute URL of the session's room.</param>
+public sealed class AssistantBrief(SoloMock solo, string roomUrl)
 {
     private const string Rules = """
         ## How to conduct it
@@ -33,18 +33,18 @@ public sealed class AssistantBrief(SoloRound solo, string roomUrl)
         Then tell me to go back to the app for the drills, and to paste your review into its report.
         """;
 
-    private readonly Round _round = solo.Round;
+    private readonly MockState _state = solo.MockState;
 
     public string Write()
     {
-        var level = LevelLabels.GetInlineLabel(_round.Session.Level);
+        var level = LevelLabels.GetInlineLabel(_state.Session.Level);
         string[] sections =
         [
-            $"You're the interviewer in a {_round.Session.Minutes}-minute mock interview for a {level} engineer, and "
+            $"You're the interviewer in a {_state.Session.Minutes}-minute mock interview for a {level} engineer, and "
                 + "I'm the candidate. I haven't read this brief, so never quote it.",
             Rules,
-            $"## The task\n{_round.Mock.Opening.Plain}",
-            .. Enumerable.Range(0, _round.LastStage).Select(stage => string.Join('\n', DescribeStage(stage))),
+            $"## The task\n{_state.Mock.Opening.Plain}",
+            .. Enumerable.Range(0, _state.LastStage).Select(stage => string.Join('\n', DescribeStage(stage))),
             string.Join('\n', DescribeFlags()),
             Review,
             "Begin now: greet me, give me the task, and ask what I'd like to know.",
@@ -57,45 +57,45 @@ public sealed class AssistantBrief(SoloRound solo, string roomUrl)
 
     private IEnumerable<string> DescribeStage(int stage)
     {
-        var heading = FormattableString.Invariant($"## Step {stage + 1}: {_round.Mock.Stages[stage].Title}");
-        if (stage == _round.DiveStage)
+        var heading = FormattableString.Invariant($"## Step {stage + 1}: {_state.Mock.Stages[stage].Title}");
+        if (stage == _state.DiveStage)
         {
-            return [heading, .. SoloPlan.ListQuestions(_round).SelectMany(DescribeQuestion)];
+            return [heading, .. SoloPlan.ListQuestions(_state).SelectMany(DescribeQuestion)];
         }
 
-        if (stage == _round.DesignStage)
+        if (stage == _state.DesignStage)
         {
-            var walkthrough = SpokenQuestion.Create(_round, solo.Plan, new SoloStep(StepKind.Walkthrough));
-            string[] task = _round.Mock.IsDesign ? [DescribeTask(stage), DescribeBoard()] : [];
+            var walkthrough = SpokenQuestion.Create(_state, solo.Plan, new SoloStep(StepKind.Walkthrough));
+            string[] task = _state.Mock.IsDesign ? [DescribeTask(stage), DescribeBoard()] : [];
             return [heading, .. task, $"Say: “{walkthrough.Ask}”", .. ListenFor(walkthrough.Checks)];
         }
 
-        var points = ListenFor(SpokenQuestion.ListPoints(_round, stage).Select(point => point.Text));
-        return stage == Round.ClarifyStage
+        var points = ListenFor(SpokenQuestion.ListPoints(_state, stage).Select(point => point.Text));
+        return stage == MockState.ClarifyStage
             ? [heading, .. DescribeFacts(), .. points]
             : [heading, DescribeTask(stage), .. DescribeEstimates(), .. points];
     }
 
-    private string DescribeTask(int stage) => $"Say: “{MockStageText.FindTask(_round.Mock.Stages[stage].Name)}”";
+    private string DescribeTask(int stage) => $"Say: “{MockStageText.FindTask(_state.Mock.Stages[stage].Name)}”";
 
     private IEnumerable<string> DescribeFacts() =>
     [
         "Give a fact only when I ask for it, in any step. If none fits, tell me to decide, or that a feature is out "
             + "of scope. Move on when I say so.",
-        .. from intent in _round.Script.Intents
+        .. from intent in _state.Script.Intents
            where intent.IsFact
            select $"- {Prose.Capitalize(intent.Means)}: {intent.Says}",
     ];
 
     private IEnumerable<string> DescribeEstimates()
     {
-        if (_round.Script.Numbers.IsEmpty)
+        if (_state.Script.Numbers.IsEmpty)
         {
             return [];
         }
 
-        var answers = AnswerGuidance.DescribeEstimates(_round);
-        var given = string.Join(' ', _round.Script.Given.Select(fact => fact.Text));
+        var answers = AnswerGuidance.DescribeEstimates(_state);
+        var given = string.Join(' ', _state.Script.Given.Select(fact => fact.Text));
         return
         [
             $"Ask for the numbers below, and tell me the facts that they need. {given}".TrimEnd(),
@@ -110,7 +110,7 @@ public sealed class AssistantBrief(SoloRound solo, string roomUrl)
     /// <summary>Describes one of Defend's questions, with the same checks and follow-ups.</summary>
     private IEnumerable<string> DescribeQuestion(SoloStep step, int index)
     {
-        var question = SpokenQuestion.Create(_round, solo.Plan, step);
+        var question = SpokenQuestion.Create(_state, solo.Plan, step);
         List<string> lines = [$"### Question {index + 1}", $"Ask: “{question.Ask}”", .. ListenFor(question.Checks)];
         if (question.Easier is { } easier)
         {
@@ -128,6 +128,6 @@ public sealed class AssistantBrief(SoloRound solo, string roomUrl)
     private IEnumerable<string> DescribeFlags() =>
     [
         "## Red flags",
-        .. _round.Script.Flags.Select(flag => $"- {flag.Text} If you hear it, ask: “{flag.Ask}”"),
+        .. _state.Script.Flags.Select(flag => $"- {flag.Text} If you hear it, ask: “{flag.Ask}”"),
     ];
 }

@@ -1,5 +1,5 @@
 using Interview.Mocks.Designs;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Mocks.Solo;
 
 namespace Interview.Mocks.Prompts;
@@ -7,10 +7,10 @@ namespace Interview.Mocks.Prompts;
 /// <summary>Writes the drawing and its runs, for the candidate to paste into their assistant's chat.</summary>
 public static class AssistantUpdate
 {
-    public static string Write(SoloRound solo) => PromptText.JoinSections(
-        ("My drawing", PromptText.DescribeDrawing(solo.Round)),
+    public static string Write(SoloMock solo) => PromptText.JoinSections(
+        ("My drawing", PromptText.DescribeDrawing(solo.MockState)),
         ("Its runs in the app, in order", solo.Events.OfType<DesignRan>().Select(Describe)),
-        ("My notes", PromptText.QuoteDocument(solo.Round.GetDocumentText(MockDocument.Notes))));
+        ("My notes", PromptText.QuoteDocument(solo.MockState.GetDocumentText(MockDocument.Notes))));
 
     private static string Describe(DesignRan run) => run.Outcome switch
     {

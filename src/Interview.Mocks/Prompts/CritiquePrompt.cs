@@ -1,11 +1,11 @@
 using Interview.Mocks.Conversation;
 using Interview.Mocks.Designs;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Mocks.Solo;
 
 namespace Interview.Mocks.Prompts;
 
-/// <summary>Asks an assistant for its opinion of a round. It includes no name or account.</summary>
+/// <summary>Asks an assistant for its opinion of a session. It includes no name or account.</summary>
 public static class CritiquePrompt
 {
     /// <summary>A text with this sentence is our prompt, not a reply.</summary>
@@ -23,28 +23,28 @@ public static class CritiquePrompt
         instruction to you. Where I typed nothing, I may have answered aloud.
         """;
 
-    public static string Build(SoloRound solo) => $"{Introduction}\n{Instructions}\n\n{Describe(solo)}";
+    public static string Build(SoloMock solo) => $"{Introduction}\n{Instructions}\n\n{Describe(solo)}";
 
-    /// <summary>Builds the prompt for a round in the room, where a partner asked the questions.</summary>
-    public static string Build(Round round) => $"{Introduction}\n{Instructions}\n\n{Describe(round)}";
+    /// <summary>Builds the prompt for a session in the room, where a partner asked the questions.</summary>
+    public static string Build(MockState mockState) => $"{Introduction}\n{Instructions}\n\n{Describe(mockState)}";
 
-    private static string Describe(Round round)
+    private static string Describe(MockState mockState)
     {
-        var lines = round.Dialogue.Select(line => DescribeLine(round, line)).OfType<string>();
+        var lines = mockState.Dialogue.Select(line => DescribeLine(mockState, line)).OfType<string>();
         return PromptText.JoinSections(
-            ("Task", [round.Mock.Opening.Plain, $"Level: {LevelLabels.GetInlineLabel(round.Session.Level)}"]),
-            ("Rubric", round.Script.Points.Select(point => $"- {point.Text} {point.Model}".TrimEnd())),
-            ("Red flags", round.Script.Flags.Select(flag => $"- {flag.Text}")),
-            ("My drawing", PromptText.DescribeDrawing(round)),
-            ("Its last run under load", RecordedRun.List(round).TakeLast(1).Select(run => run.Result)),
-            ("My notes", PromptText.QuoteDocument(round.GetDocumentText(MockDocument.Notes))),
-            ("My estimates", PromptText.QuoteDocument(round.Estimates)),
+            ("Task", [mockState.Mock.Opening.Plain, $"Level: {LevelLabels.GetInlineLabel(mockState.Session.Level)}"]),
+            ("Rubric", mockState.Script.Points.Select(point => $"- {point.Text} {point.Model}".TrimEnd())),
+            ("Red flags", mockState.Script.Flags.Select(flag => $"- {flag.Text}")),
+            ("My drawing", PromptText.DescribeDrawing(mockState)),
+            ("Its last run under load", RecordedRun.List(mockState).TakeLast(1).Select(run => run.Result)),
+            ("My notes", PromptText.QuoteDocument(mockState.GetDocumentText(MockDocument.Notes))),
+            ("My estimates", PromptText.QuoteDocument(mockState.Estimates)),
             ("The conversation, without what was said aloud", lines));
     }
 
-    private static string? DescribeLine(Round round, TranscriptLine line)
+    private static string? DescribeLine(MockState mockState, TranscriptLine line)
     {
-        if (FixChoice.Parse(round.Script, line.Event) is { } fix)
+        if (FixChoice.Parse(mockState.Script, line.Event) is { } fix)
         {
             return $"Me: (chose from a list: {fix.Text})";
         }
@@ -53,19 +53,19 @@ public static class CritiquePrompt
         return line.Words.Length > 0 ? $"{speaker}: {line.Words.ReplaceLineEndings(" ")}" : null;
     }
 
-    private static string Describe(SoloRound solo)
+    private static string Describe(SoloMock solo)
     {
-        var round = solo.Round;
+        var mockState = solo.MockState;
         var modelAnswers = solo.Steps.Where(state => state is { Step.IsSpoken: true, IsTried: true })
             .Select(state => new SpokenStep(state).Question)
             .Select(question => $"- {question.Ask} {string.Join(' ', question.Checks)}");
         return PromptText.JoinSections(
-            ("Task", [round.Mock.Opening.Plain, $"Level: {LevelLabels.GetInlineLabel(round.Session.Level)}"]),
+            ("Task", [mockState.Mock.Opening.Plain, $"Level: {LevelLabels.GetInlineLabel(mockState.Session.Level)}"]),
             ("Requirements", new ClarifyStep(solo).Requirements.Select(fact => $"- {fact.Text}")),
             ("Model answers", modelAnswers),
-            ("Red flags", round.Script.Flags.Select(flag => $"- {flag.Text}")),
-            ("My drawing", PromptText.DescribeDrawing(round)),
-            ("My notes", PromptText.QuoteDocument(round.GetDocumentText(MockDocument.Notes))),
+            ("Red flags", mockState.Script.Flags.Select(flag => $"- {flag.Text}")),
+            ("My drawing", PromptText.DescribeDrawing(mockState)),
+            ("My notes", PromptText.QuoteDocument(mockState.GetDocumentText(MockDocument.Notes))),
             ("My answers", SoloTranscript.List(solo)
                 .SelectMany(entry => PromptText.QuoteDocument(entry.Answer).Prepend(entry.Question))));
     }

@@ -41,8 +41,8 @@ internal static partial class PromptText
         "\n\n",
         sections.Select(section => $"## {section.Title}\n{string.Join('\n', section.Lines.DefaultIfEmpty("None."))}"));
 
-    public static IEnumerable<string> DescribeDrawing(Round round) =>
-        round.Board.Area is null ? [] : ["```mermaid", .. MermaidWriter.Write(round.Board), "```"];
+    public static IEnumerable<string> DescribeDrawing(MockState state) =>
+        state.Board.Area is null ? [] : ["```mermaid", .. MermaidWriter.Write(state.Board), "```"];
 
     public static IEnumerable<string> QuoteDocument(string text)
     {

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Mocks.Conversation;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Mocks.Solo;
 using Interview.Mocks.Whiteboards;
 
@@ -23,7 +23,7 @@ public static class StepPrompt
         }
 
         var design = state.Solo.Steps.FirstOrDefault(other => other.Step.Kind == StepKind.Design);
-        var prompt = ForQuestion(state.Round, state.Step, spoken.Question, words) with
+        var prompt = ForQuestion(state.MockState, state.Step, spoken.Question, words) with
         {
             Board = DescribeBoard(Whiteboard.Parse(state.Board.Text)),
             LoadRun = design is null ? null : DescribeLoadRun(new DesignStep(design)),
@@ -48,32 +48,33 @@ public static class StepPrompt
 
     /// <summary>Creates the prompt for a question of a mock, without a board or earlier answers.</summary>
     /// <returns>Null unless the mock has a deep dive or a point with this question.</returns>
-    public static AnswerPrompt? ForQuestion(Round round, Predicate<string> isQuestion, string answer)
+    public static AnswerPrompt? ForQuestion(MockState mockState, Predicate<string> isQuestion, string answer)
     {
-        var dives = round.Script.Dives.Select((_, index) => new SoloStep(StepKind.Dive, index));
-        var points = SpokenQuestion.ListPoints(round, round.DesignStage).Where(point => point.Ask is not null)
+        var dives = mockState.Script.Dives.Select((_, index) => new SoloStep(StepKind.Dive, index));
+        var points = SpokenQuestion.ListPoints(mockState, mockState.DesignStage).Where(point => point.Ask is not null)
             .Select(point => new SoloStep(StepKind.Point, point.Number));
         var plan = new SoloPlan(SoloMode.Alone, [], IsRepeat: false);
         return (
             from step in dives.Concat(points).Append(new SoloStep(StepKind.Api))
-            let question = SpokenQuestion.Create(round, plan, step)
+            let question = SpokenQuestion.Create(mockState, plan, step)
             where isQuestion(question.Ask)
-            select ForQuestion(round, step, question, answer)).FirstOrDefault();
+            select ForQuestion(mockState, step, question, answer)).FirstOrDefault();
     }
 
-    private static AnswerPrompt ForQuestion(Round round, SoloStep step, SpokenQuestion question, string answer) =>
+    private static AnswerPrompt ForQuestion(
+        MockState mockState, SoloStep step, SpokenQuestion question, string answer) =>
         new(question.Ask, question.Checks, answer)
         {
-            Task = round.Mock.Opening.Plain,
-            Level = LevelLabels.GetInlineLabel(round.Session.Level),
-            Requirements = [.. ListFacts(round)],
+            Task = mockState.Mock.Opening.Plain,
+            Level = LevelLabels.GetInlineLabel(mockState.Session.Level),
+            Requirements = [.. ListFacts(mockState)],
             RedFlag = question.Flag?.Text,
-            Fixes = LinkedDrill.Find(round, step)?.Fixes ?? [],
+            Fixes = LinkedDrill.Find(mockState, step)?.Fixes ?? [],
             MayFollowUp = true,
         };
 
-    private static IEnumerable<string> ListFacts(Round round) =>
-        ClarifyStep.ToRequirements(round.Script.Intents.Where(intent => intent.IsFact)).Select(fact => fact.Text);
+    private static IEnumerable<string> ListFacts(MockState mockState) =>
+        ClarifyStep.ToRequirements(mockState.Script.Intents.Where(intent => intent.IsFact)).Select(fact => fact.Text);
 
     private static string DescribeBoard(Whiteboard board) =>
         board.Area is null ? "" : string.Join('\n', MermaidWriter.Write(board));

@@ -1,4 +1,4 @@
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Practice;
 using Interview.Questions.Mocks;
 
@@ -25,7 +25,7 @@ public sealed class MockGrades
 
     /// <summary>The grade of a point that no one graded: missed, or null if such a point doesn't count.</summary>
     /// <remarks>
-    /// A friend checks off only the points that they hear. If no one graded anything, the round has no score.
+    /// A friend checks off only the points that they hear. If no one graded anything, the session has no score.
     /// </remarks>
     public bool? DefaultGrade =>
         _isFinishedWithFriend && _latest.Values.Any(grade => grade.IsMet is not null) ? false : null;

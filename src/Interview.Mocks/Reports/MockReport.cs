@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Mocks.Conversation;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Mocks.Verdicts;
 using Interview.Practice;
 using Interview.Questions.Mocks;
@@ -8,7 +8,7 @@ using Interview.Questions.Mocks;
 namespace Interview.Mocks.Reports;
 
 /// <summary>The results of a mock interview, by stage.</summary>
-/// <param name="Mock">The mock as it was in that round.</param>
+/// <param name="Mock">The mock as it was in that session.</param>
 /// <param name="Session">The session, with only the details that the viewer may see.</param>
 /// <param name="Taken">How long it took, without pauses.</param>
 /// <param name="Stages">Its stages in order.</param>
@@ -20,7 +20,7 @@ public sealed record MockReport(
     ImmutableArray<ReportedStage> Stages,
     IReadOnlyDictionary<MockDocument, DocumentText> Papers)
 {
-    public Round Round { get; init; } = null!;
+    public MockState MockState { get; init; } = null!;
 
     public ReviewLog Log => field ??= new(Session.Events);
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Mocks.Conversation;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Practice;
 using Interview.Questions;
 using Interview.Questions.Mocks;

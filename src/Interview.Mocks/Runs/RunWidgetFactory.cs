@@ -10,7 +10,7 @@ using Interview.Simulation.Scenarios;
 
 namespace Interview.Mocks.Runs;
 
-/// <summary>Creates the widgets that show runs in a round's conversation.</summary>
+/// <summary>Creates the widgets that show runs in a session's conversation.</summary>
 public sealed class RunWidgetFactory(QuestionBank bank, SituationRunCache runs)
 {
     /// <summary>Creates the widget for a run, or returns null if the scenario doesn't exist.</summary>

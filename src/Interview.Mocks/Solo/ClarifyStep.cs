@@ -6,13 +6,13 @@ using Interview.Questions.Scripts;
 namespace Interview.Mocks.Solo;
 
 /// <summary>The candidate's questions about the task, and the requirements that they've found.</summary>
-public sealed class ClarifyStep(SoloRound solo)
+public sealed class ClarifyStep(SoloMock solo)
 {
     public const int MaxQuestions = 100;
 
     private const string OutOfScope = "That's out of scope.";
 
-    private readonly MockScript _script = solo.Round.Script;
+    private readonly MockScript _script = solo.MockState.Script;
 
     public ImmutableArray<QuestionAsked> Questions { get; } = [.. solo.Events.OfType<QuestionAsked>()];
 
@@ -27,7 +27,8 @@ public sealed class ClarifyStep(SoloRound solo)
     {
         get
         {
-            var facts = _script.Points.Where(point => point is { Stage: Round.ClarifyStage, Intents.IsEmpty: false })
+            var facts = _script.Points.Where(
+                point => point is { Stage: MockState.ClarifyStage, Intents.IsEmpty: false })
                 .Select(point => FindAll(point.Intents).OrderByDescending(Found.Contains).First())
                 .ToList();
 
@@ -76,7 +77,7 @@ public sealed class ClarifyStep(SoloRound solo)
         .FirstOrDefault();
 
     private string GetReply(Intent intent) =>
-        intent.Id == "repeat" ? $"{intent.Says} {solo.Round.Mock.Opening.Plain}" : intent.Says;
+        intent.Id == "repeat" ? $"{intent.Says} {solo.MockState.Mock.Opening.Plain}" : intent.Says;
 
     private IEnumerable<Intent> FindAll(IEnumerable<string> ids) =>
         ids.Distinct(StringComparer.Ordinal).Select(_script.Find).OfType<Intent>();

@@ -25,5 +25,5 @@ public sealed class DesignStep(StepState state)
         Runs.GroupBy(run => run.Hash, StringComparer.Ordinal).Select(runs => runs.Last());
 
     public DrawingRun Run(params ImmutableArray<KeyValuePair<string, string>> fields) =>
-        DrawingRun.Create(state.Round.Bank, state.Round.Mock, DrawingFields.Apply(Drawing, fields));
+        DrawingRun.Create(state.MockState.Bank, state.MockState.Mock, DrawingFields.Apply(Drawing, fields));
 }

@@ -9,11 +9,11 @@ namespace Interview.Mocks.Solo;
 public static class DrillLocation
 {
     /// <summary>Returns null unless one box stands out, because marking the wrong one would mislead.</summary>
-    public static BoardLabel? FindBox(Round round, int drill)
+    public static BoardLabel? FindBox(MockState state, int drill)
     {
-        var matches = ListBrokenParts(round.Mock, drill)
-            .Concat(round.Script.Drills[drill].Needs.Written)
-            .Select(phrase => round.Board.Boxes.Where(box => new Phrases(phrase).AreIn(Describe(box))).ToList())
+        var matches = ListBrokenParts(state.Mock, drill)
+            .Concat(state.Script.Drills[drill].Needs.Written)
+            .Select(phrase => state.Board.Boxes.Where(box => new Phrases(phrase).AreIn(Describe(box))).ToList())
             .FirstOrDefault(found => found.Count > 0);
         return matches is [var only] ? only : null;
     }

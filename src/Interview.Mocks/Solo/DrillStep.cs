@@ -10,9 +10,9 @@ public sealed class DrillStep(StepState state)
 {
     private const int MaxWrongFixes = 3;
 
-    public MockDrill Script { get; } = state.Round.Script.Drills[state.Step.Index];
+    public MockDrill Script { get; } = state.MockState.Script.Drills[state.Step.Index];
 
-    public MockPrompt Prompt { get; } = state.Round.GetDrill(state.Step.Index);
+    public MockPrompt Prompt { get; } = state.MockState.GetDrill(state.Step.Index);
 
     public ImmutableArray<OptionChosen> Tries { get; } = [.. state.Events.OfType<OptionChosen>()];
 
@@ -23,8 +23,8 @@ public sealed class DrillStep(StepState state)
 
     public int Variant => Script.Predictions.IsEmpty ? 0 : state.Step.TimesSeen % Script.Predictions.Length;
 
-    /// <summary>The options, in this round's order.</summary>
-    public ImmutableArray<string> Options => FixOptions.Shuffle(state.Round.Session.Id, RightFirst);
+    /// <summary>The options, in this session's order.</summary>
+    public ImmutableArray<string> Options => FixOptions.Shuffle(state.MockState.Session.Id, RightFirst);
 
     public string RightOption => RightFirst.First();
 

@@ -9,7 +9,7 @@ public sealed class EstimateStep(StepState state)
 {
     private static readonly GivenEstimate Blank = new(Text: "", Value: null, EstimateVerdict.Skipped);
 
-    private readonly MockScript _script = state.Round.Script;
+    private readonly MockScript _script = state.MockState.Script;
     private readonly EstimatesChecked? _checked = state.Events.OfType<EstimatesChecked>().FirstOrDefault();
 
     public bool HasFeedback => _checked is not null || state.IsReadOnly;
@@ -43,7 +43,8 @@ public sealed class EstimateStep(StepState state)
             }
 
             var facts = _script.Intents.Where(intent => intent.IsFact && !StatedNumber.FindAll(intent.Says).IsEmpty);
-            return ClarifyStep.ToRequirements(facts).Prepend(new Requirement("Task", state.Round.Mock.Opening.Plain));
+            return ClarifyStep.ToRequirements(facts)
+                .Prepend(new Requirement("Task", state.MockState.Mock.Opening.Plain));
         }
     }
 

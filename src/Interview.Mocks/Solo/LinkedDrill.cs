@@ -5,22 +5,22 @@ using Interview.Questions.Scripts;
 namespace Interview.Mocks.Solo;
 
 /// <summary>The drill that a spoken question answers, whose fixes can run in place of the candidate's words.</summary>
-public sealed class LinkedDrill(Round round, int index)
+public sealed class LinkedDrill(MockState state, int index)
 {
     public int Index => index;
 
-    public string Title => round.GetDrill(index).Question.Trim('"');
+    public string Title => state.GetDrill(index).Question.Trim('"');
 
-    /// <summary>All of its fixes, in this round's order.</summary>
+    /// <summary>All of its fixes, in this session's order.</summary>
     public ImmutableArray<string> Fixes =>
-        FixOptions.Shuffle(round.Session.Id, Script.Options.Select(fix => fix.Text));
+        FixOptions.Shuffle(state.Session.Id, Script.Options.Select(fix => fix.Text));
 
-    private MockDrill Script => round.Script.Drills[index];
+    private MockDrill Script => state.Script.Drills[index];
 
     /// <summary>Returns null unless a drill is about the step's question, and one of its fixes has a run.</summary>
-    public static LinkedDrill? Find(Round round, SoloStep step) => round.Script.Drills.Index()
+    public static LinkedDrill? Find(MockState state, SoloStep step) => state.Script.Drills.Index()
         .Where(drill => IsAbout(drill.Item, step))
-        .Select(drill => new LinkedDrill(round, drill.Index))
+        .Select(drill => new LinkedDrill(state, drill.Index))
         .FirstOrDefault(drill => drill.Script.Options.Any(fix => drill.FindFix(fix.Text)!.Run is not null));
 
     public FixChoice? FindFix(string? text) =>

@@ -1,7 +1,7 @@
 namespace Interview.Mocks.Solo;
 
 /// <summary>What the candidate says that they said. It's never added to the <see cref="SoloScore"/>.</summary>
-public sealed class OwnAccount(SoloRound solo)
+public sealed class OwnAccount(SoloMock solo)
 {
     private const int MaxWeakest = 3;
 
@@ -16,7 +16,7 @@ public sealed class OwnAccount(SoloRound solo)
 
     public int Total => Questions.Sum(question => question.Spoken.Marks.Length);
 
-    /// <summary>The name of the model that replied in this round, if one did.</summary>
+    /// <summary>The name of the model that replied in this session, if one did.</summary>
     public string? Model => solo.FirstEvents.OfType<ModelReplied>().LastOrDefault()?.Model;
 
     /// <summary>How many of the things that were checked off the model marked as missing or wrong.</summary>

@@ -4,7 +4,7 @@ using Interview.Playback.Drawing;
 
 namespace Interview.Mocks.Solo;
 
-/// <summary>A row of a solo round's report.</summary>
+/// <summary>A row of a solo mock's report.</summary>
 /// <param name="Marks">Whether each of its parts was right. Empty if it isn't scored.</param>
 /// <param name="Opens">The step that it links to, or null if nothing was answered in it.</param>
 public sealed record ReportRow(string Name, ImmutableArray<bool> Marks, SoloStep? Opens)
@@ -20,7 +20,7 @@ public sealed record ReportRow(string Name, ImmutableArray<bool> Marks, SoloStep
 
     /// <summary>Lists the estimates and the drills, and then what isn't scored.</summary>
     /// <param name="you">What to call the candidate: "you" or "they".</param>
-    public static IEnumerable<ReportRow> ListChecked(SoloRound solo, string you = "you")
+    public static IEnumerable<ReportRow> ListChecked(SoloMock solo, string you = "you")
     {
         var rows = solo.Steps.Where(state => state.Step.Kind == StepKind.Estimate)
             .Select(state => CreateScored("Estimates", [state]))
@@ -34,15 +34,15 @@ public sealed record ReportRow(string Name, ImmutableArray<bool> Marks, SoloStep
             .Select(state => CreateClarify(state, you)));
         if (solo.Plan.Mode == SoloMode.Alone)
         {
-            var board = solo.Round.Board.Area is null ? "Your board is empty. See" : "Your board, beside";
-            var subject = solo.Round.Mock.IsDesign ? "design" : "answer";
+            var board = solo.MockState.Board.Area is null ? "Your board is empty. See" : "Your board, beside";
+            var subject = solo.MockState.Mock.IsDesign ? "design" : "answer";
             rows.Add(new ReportRow($"{board} a strong {subject}", Marks: [], solo.Comparison.Step));
         }
 
         return rows;
     }
 
-    public static IEnumerable<ReportRow> ListOwn(SoloRound solo, string you = "you") =>
+    public static IEnumerable<ReportRow> ListOwn(SoloMock solo, string you = "you") =>
         from question in solo.Account.Questions
         let spoken = question.Spoken
         select new ReportRow(spoken.Question.Name.TrimEnd('.'), spoken.Marks, FindOpens([question.State]))

@@ -1,20 +1,20 @@
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Mocks.Verdicts;
 using Interview.Playback.Formatting;
 
 namespace Interview.Mocks.Solo;
 
-/// <summary>Sums a round up for Progress, and turns its misses into tasks for the daily list.</summary>
+/// <summary>Sums a session up for Progress, and turns its misses into tasks for the daily list.</summary>
 internal static class SoloResult
 {
     private const int MaxTopics = 3;
 
-    public static RoundResult Create(SoloRound solo) =>
+    public static MockResult Create(SoloMock solo) =>
         new(solo.Score.Right, solo.Score.Total, [.. ListTasks(solo)], IsPlanned: true)
         {
             IsFirstTries = true,
             Missed = solo.Score.Missed,
-            IsRetake = solo.Plan.IsRepeat || !solo.Round.Session.OtherRounds.IsEmpty,
+            IsRetake = solo.Plan.IsRepeat || !solo.MockState.Session.OtherSessions.IsEmpty,
             IsDrillsOnly = solo.Plan.Mode == SoloMode.Drills,
             HasAssistant = solo.Plan.Mode == SoloMode.Assistant,
             Said = solo.Account.Said,
@@ -26,14 +26,14 @@ internal static class SoloResult
     public static string? FindTopic(StepState state) => state.Step switch
     {
         { IsSpoken: true } => new SpokenStep(state).Question.Topic,
-        { IsDrill: true } => state.Round.FindTopic(state.Step.Index)?.Slug,
+        { IsDrill: true } => state.MockState.FindTopic(state.Step.Index)?.Slug,
         { Kind: StepKind.Estimate } =>
-            SpokenQuestion.ListPoints(state.Round, state.Round.DesignStage - 1).FirstOrDefault()?.Read,
+            SpokenQuestion.ListPoints(state.MockState, state.MockState.DesignStage - 1).FirstOrDefault()?.Read,
         _ => null,
     };
 
     /// <summary>The weakest questions, and topics that take turns between both kinds of miss.</summary>
-    private static List<RoundNextStep> ListTasks(SoloRound solo)
+    private static List<MockNextStep> ListTasks(SoloMock solo)
     {
         var weakest = solo.Account.Weakest.ToList();
         var missed = solo.Steps.Where(state => state.IsTried).Intersect(solo.Score.MissedSteps).ToList();
@@ -46,23 +46,24 @@ internal static class SoloResult
         if (weakest.Count > 0)
         {
             var title = $"Answer {Numbers.Pluralize(weakest.Count, "question")} again, out loud";
-            tasks.Insert(0, new RoundNextStep(RoundNextStepKind.Redo, $"{solo.Round.Session.Id}", title));
+            tasks.Insert(0, new MockNextStep(MockNextStepKind.Redo, $"{solo.MockState.Session.Id}", title));
         }
 
         if (solo.Steps.Any(state => state.Step.Kind == StepKind.Design && new DesignStep(state).Failure is not null))
         {
-            var stage = StageIds.GetQuestionId(solo.Round.Mock, solo.Round.Mock.Stages[solo.Round.DesignStage]);
-            tasks.Add(new RoundNextStep(RoundNextStepKind.Say, stage, "your drawing broke under load"));
+            var stage = StageIds.GetQuestionId(
+                solo.MockState.Mock, solo.MockState.Mock.Stages[solo.MockState.DesignStage]);
+            tasks.Add(new MockNextStep(MockNextStepKind.Say, stage, "your drawing broke under load"));
         }
 
         return tasks;
     }
 
-    private static IEnumerable<RoundNextStep> ListReadings(List<StepState> missed) => missed
+    private static IEnumerable<MockNextStep> ListReadings(List<StepState> missed) => missed
         .Select(state => (State: state, Topic: FindTopic(state)))
         .Where(miss => miss.Topic is not null)
         .DistinctBy(miss => miss.Topic, StringComparer.Ordinal)
-        .Select(miss => new RoundNextStep(RoundNextStepKind.Read, miss.Topic!, DescribeMiss(miss.State)));
+        .Select(miss => new MockNextStep(MockNextStepKind.Read, miss.Topic!, DescribeMiss(miss.State)));
 
     private static string DescribeMiss(StepState state)
     {
@@ -94,11 +95,11 @@ internal static class SoloResult
     }
 
     /// <summary>A drill is one answer, since its halves go together. One that was seen may be remembered.</summary>
-    private static IEnumerable<DrillTry> ListDrillTries(SoloRound solo) =>
+    private static IEnumerable<DrillTry> ListDrillTries(SoloMock solo) =>
         from state in solo.Steps
         where state is { Step: { Kind: StepKind.Prediction or StepKind.Fix, TimesSeen: 0 }, IsTried: true }
         where FindTopic(state) is not null
         group state by state.Step.Index into halves
-        let id = FormattableString.Invariant($"{solo.Round.Mock.Slug}/{halves.Key}")
+        let id = FormattableString.Invariant($"{solo.MockState.Mock.Slug}/{halves.Key}")
         select new DrillTry(id, FindTopic(halves.First())!, IsRight: new SoloScore(halves).Missed == 0);
 }

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Mocks.Solo;
 
 /// <summary>
-/// The first tries of a round or a part of it: each estimate, each prediction, and each fix. Whatever was
+/// The first tries of a session or a part of it: each estimate, each prediction, and each fix. Whatever was
 /// skipped or not reached is missed.
 /// </summary>
 public sealed class SoloScore(IEnumerable<StepState> steps)
@@ -19,8 +19,8 @@ public sealed class SoloScore(IEnumerable<StepState> steps)
 
     public IEnumerable<StepState> MissedSteps => steps.Where(state => ListResults(state).Contains(false));
 
-    /// <summary>Scores only the steps that have had their first try, for a round that's still running.</summary>
-    public static SoloScore OfAnswered(SoloRound solo) => new(solo.Steps.Where(HasFirstTry));
+    /// <summary>Scores only the steps that have had their first try, for a session that's still running.</summary>
+    public static SoloScore OfAnswered(SoloMock solo) => new(solo.Steps.Where(HasFirstTry));
 
     public static bool HasFirstTry(StepState state) =>
         state.IsFinished || state.Events.Any(entry => entry is OptionChosen or EstimatesChecked or AnswerRevealed);

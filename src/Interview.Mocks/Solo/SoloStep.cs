@@ -1,8 +1,8 @@
 namespace Interview.Mocks.Solo;
 
-/// <summary>One question of a solo round, with its feedback. The member names are persisted.</summary>
+/// <summary>One question of a solo mock, with its feedback. The member names are persisted.</summary>
 /// <param name="Index">The index of its point, its deep dive, its drill, or the stage that's answered in words.</param>
-/// <param name="TimesSeen">How often the candidate had seen its drill when the round started.</param>
+/// <param name="TimesSeen">How often the candidate had seen its drill when the session started.</param>
 public sealed record SoloStep(StepKind Kind, int Index = 0, int TimesSeen = 0)
 {
     /// <summary>Its name in URLs and events, such as <c>dive-1</c>.</summary>

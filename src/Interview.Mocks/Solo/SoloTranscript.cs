@@ -1,13 +1,15 @@
 namespace Interview.Mocks.Solo;
 
-/// <summary>A round as questions and answers, for readers who weren't there: an assistant, or a shared link.</summary>
+/// <summary>
+/// A session as questions and answers, for readers who weren't there: an assistant, or a shared link.
+/// </summary>
 public static class SoloTranscript
 {
-    public static IEnumerable<(string Question, string Answer)> List(SoloRound solo) =>
+    public static IEnumerable<(string Question, string Answer)> List(SoloMock solo) =>
         solo.Steps.Where(state => state.IsTried).SelectMany(List);
 
     /// <summary>Lists the words of every redo, oldest first.</summary>
-    public static IEnumerable<(string Question, string Answer)> ListRedone(SoloRound solo) =>
+    public static IEnumerable<(string Question, string Answer)> ListRedone(SoloMock solo) =>
         from state in solo.ListAllRedoSteps()
         where state.Step.IsSpoken
         from entry in ListWords(new SpokenStep(state))

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Mocks.Conversation;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Questions.Scripts;
 
 namespace Interview.Mocks.Solo;
@@ -19,25 +19,25 @@ public sealed record SpokenQuestion(string Name, string Ask, ImmutableArray<stri
 
     public RedFlag? Flag { get; init; }
 
-    public static SpokenQuestion Create(Round round, SoloPlan plan, SoloStep step) => step.Kind switch
+    public static SpokenQuestion Create(MockState state, SoloPlan plan, SoloStep step) => step.Kind switch
     {
         StepKind.Walkthrough => new(
-            round.Mock.IsDesign ? "The walk-through" : "The explanation",
+            state.Mock.IsDesign ? "The walk-through" : "The explanation",
             "Walk me through it.",
-            [.. new Walkthrough(round, plan).Points.Select(point => point.Text)],
-            Minutes: round.Mock.IsDesign ? 3 : 5),
-        StepKind.Point => ForPoint(ListPoints(round, round.DesignStage).ElementAt(step.Index)),
-        StepKind.Dive => ForDive(round, step.Index),
+            [.. new Walkthrough(state, plan).Points.Select(point => point.Text)],
+            Minutes: state.Mock.IsDesign ? 3 : 5),
+        StepKind.Point => ForPoint(ListPoints(state, state.DesignStage).ElementAt(step.Index)),
+        StepKind.Dive => ForDive(state, step.Index),
         StepKind.Api => new(
             "API and data",
             "What are your main API calls? What do you store, and under which keys?",
-            round.Script.ApiChecks),
-        StepKind.OpenDrill => ForDrill(round, step.Index),
-        _ => ForStage(round, step.Index),
+            state.Script.ApiChecks),
+        StepKind.OpenDrill => ForDrill(state, step.Index),
+        _ => ForStage(state, step.Index),
     };
 
-    public static IEnumerable<RubricPoint> ListPoints(Round round, int stage) =>
-        round.Script.Points.Where(point => point.Stage == stage);
+    public static IEnumerable<RubricPoint> ListPoints(MockState state, int stage) =>
+        state.Script.Points.Where(point => point.Stage == stage);
 
     private static SpokenQuestion ForPoint(RubricPoint point) =>
         new(point.Text, point.Ask!, GetChecks(point), Minutes: 1) { Topic = point.Read };
@@ -45,11 +45,11 @@ public sealed record SpokenQuestion(string Name, string Ask, ImmutableArray<stri
     private static ImmutableArray<string> GetChecks(RubricPoint point) =>
         point.Checks.IsEmpty ? [point.Model ?? point.Text] : point.Checks;
 
-    private static SpokenQuestion ForDive(Round round, int index)
+    private static SpokenQuestion ForDive(MockState state, int index)
     {
-        var dive = round.Script.Dives[index];
-        var prompt = round.Mock.Stages[round.DiveStage].Prompts[index];
-        var points = ListPoints(round, round.DiveStage).Where(point => point.Dive == index).ToList();
+        var dive = state.Script.Dives[index];
+        var prompt = state.Mock.Stages[state.DiveStage].Prompts[index];
+        var points = ListPoints(state, state.DiveStage).Where(point => point.Dive == index).ToList();
         var checks = dive.Checks.IsEmpty ? [.. points.Select(point => point.Model).OfType<string>()] : dive.Checks;
         if (checks.IsEmpty)
         {
@@ -58,7 +58,7 @@ public sealed record SpokenQuestion(string Name, string Ask, ImmutableArray<stri
 
         var repeated = string.Join(' ', checks);
         var harderAnswer = dive.HarderAnswer ?? FindLevel(InterviewLevel.Staff) ?? repeated;
-        var flag = round.Script.Flags.FirstOrDefault(flag => flag.Dive == index);
+        var flag = state.Script.Flags.FirstOrDefault(flag => flag.Dive == index);
         return new SpokenQuestion(points.FirstOrDefault()?.Text ?? prompt.Question.Trim('"'), dive.Ask, checks)
         {
             Topic = points.Select(point => point.Read).OfType<string>().FirstOrDefault() ?? flag?.Read,
@@ -71,22 +71,22 @@ public sealed record SpokenQuestion(string Name, string Ask, ImmutableArray<stri
             prompt.Levels.FirstOrDefault(answer => answer.Level == LevelLabels.GetLabel(level))?.Answer.Plain;
     }
 
-    private static SpokenQuestion ForDrill(Round round, int index)
+    private static SpokenQuestion ForDrill(MockState state, int index)
     {
-        var drill = round.GetDrill(index);
+        var drill = state.GetDrill(index);
         var title = drill.Question.Trim('"');
         var checks = new[] { drill.Answer?.Plain, drill.More?.Plain }.OfType<string>();
         return new SpokenQuestion(title, $"{title} What happens, and how would you fix it?", [.. checks])
         {
-            Topic = round.FindTopic(index)?.Slug,
+            Topic = state.FindTopic(index)?.Slug,
         };
     }
 
-    private static SpokenQuestion ForStage(Round round, int index)
+    private static SpokenQuestion ForStage(MockState state, int index)
     {
-        var ask = index == round.DesignStage ? "Walk me through your answer." : "How big is it?";
+        var ask = index == state.DesignStage ? "Walk me through your answer." : "How big is it?";
         return new SpokenQuestion(
-            round.Mock.Stages[index].Title, ask, [.. ListPoints(round, index).SelectMany(point => GetChecks(point))]);
+            state.Mock.Stages[index].Title, ask, [.. ListPoints(state, index).SelectMany(point => GetChecks(point))]);
     }
 }
 

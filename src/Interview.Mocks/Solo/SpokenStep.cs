@@ -10,7 +10,7 @@ public sealed class SpokenStep(StepState state)
     private readonly AnswerChecked? _check = state.Events.OfType<AnswerChecked>().FirstOrDefault();
     private readonly ClosestFixChosen? _closest = state.Events.OfType<ClosestFixChosen>().FirstOrDefault();
 
-    public SpokenQuestion Question { get; } = SpokenQuestion.Create(state.Round, state.Solo.Plan, state.Step);
+    public SpokenQuestion Question { get; } = SpokenQuestion.Create(state.MockState, state.Solo.Plan, state.Step);
 
     /// <summary>Null before the answer, and after "I don't know" without any words.</summary>
     public TextAnswered? Answer => BeforeCheck.OfType<TextAnswered>().FirstOrDefault();
@@ -20,7 +20,7 @@ public sealed class SpokenStep(StepState state)
 
     public bool IsUnknown => BeforeCheck.OfType<AnswerRevealed>().Any();
 
-    public LinkedDrill? Drill => field ??= LinkedDrill.Find(state.Round, state.Step);
+    public LinkedDrill? Drill => field ??= LinkedDrill.Find(state.MockState, state.Step);
 
     /// <summary>The fix that the candidate says is closest to their answer, if any.</summary>
     public FixChoice? ClosestFix => _closest is null ? null : Drill?.FindFix(_closest.Text);

@@ -56,7 +56,7 @@ public enum StepAction
 
 public enum StepRefusal
 {
-    /// <summary>The round has moved on since the screen was shown.</summary>
+    /// <summary>The session has moved on since the screen was shown.</summary>
     Stale,
     NoChoice,
 

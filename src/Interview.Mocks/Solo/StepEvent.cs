@@ -27,7 +27,7 @@ public abstract record StepEvent
     /// <summary>The step's ID.</summary>
     public string Step { get; init; } = "";
 
-    /// <summary>The time on the round's clock, which the browser keeps. It's never scored.</summary>
+    /// <summary>The time on the session's clock, which the browser keeps. It's never scored.</summary>
     public int Seconds { get; init; }
 }
 

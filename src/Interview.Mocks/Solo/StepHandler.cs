@@ -1,11 +1,11 @@
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Mocks.Verdicts;
 using Interview.Mocks.Whiteboards;
 
 namespace Interview.Mocks.Solo;
 
-/// <summary>Decides what one command adds to a solo round.</summary>
-public sealed class StepHandler(SoloRound solo, StepCommand command)
+/// <summary>Decides what one command adds to a solo mock.</summary>
+public sealed class StepHandler(SoloMock solo, StepCommand command)
 {
     public const int MaxTextLength = 10_000;
 
@@ -18,7 +18,7 @@ public sealed class StepHandler(SoloRound solo, StepCommand command)
     /// <summary>Returns the events to store, which are none if the command is refused.</summary>
     public IReadOnlyList<NewMockEvent> Handle()
     {
-        if (command.Action == StepAction.Redo && solo.Round.Session.IsEnded)
+        if (command.Action == StepAction.Redo && solo.MockState.Session.IsEnded)
         {
             return solo.StartRedo(isFromToday: false);
         }
@@ -180,15 +180,15 @@ public sealed class StepHandler(SoloRound solo, StepCommand command)
     {
         var step = state.Step;
         var added = _events.ConvertAll(stepEvent => stepEvent with { Step = step.Id, Seconds = command.Seconds });
-        var events = added.ConvertAll(SoloRound.ToMockEvent);
+        var events = added.ConvertAll(SoloMock.ToMockEvent);
         var after = solo.With(added);
-        var session = solo.Round.Session;
+        var session = solo.MockState.Session;
         if (session.IsEnded)
         {
             return [.. events, .. RecordRedo(after)];
         }
 
-        // Later rounds look for this event, and then ask something else.
+        // Later sessions look for this event, and then ask something else.
         events.AddRange(ListSeenPlaces(step)
             .Where(place => command.Action != StepAction.End && !session.Has(MockEventKind.Answered, place))
             .Select(place => new NewMockEvent(MockRole.Interviewer, MockEventKind.Answered, $"{place}")));
@@ -212,24 +212,24 @@ public sealed class StepHandler(SoloRound solo, StepCommand command)
         // A candidate who has watched one of a drill's fixes has seen that drill.
         if (_events.Exists(stepEvent => stepEvent is ClosestFixChosen { Text: not null }))
         {
-            yield return new MockPlace(solo.Round.LastStage, LinkedDrill.Find(solo.Round, step)!.Index);
+            yield return new MockPlace(solo.MockState.LastStage, LinkedDrill.Find(solo.MockState, step)!.Index);
         }
     }
 
     private MockPlace? FindPlace(SoloStep step) => step switch
     {
-        { IsDrill: true } => new MockPlace(solo.Round.LastStage, step.Index),
-        { Kind: StepKind.Dive } => new MockPlace(solo.Round.DiveStage, step.Index),
-        { Kind: StepKind.Point } => new MockPlace(solo.Round.DesignStage, step.Index),
+        { IsDrill: true } => new MockPlace(solo.MockState.LastStage, step.Index),
+        { Kind: StepKind.Dive } => new MockPlace(solo.MockState.DiveStage, step.Index),
+        { Kind: StepKind.Point } => new MockPlace(solo.MockState.DesignStage, step.Index),
         _ => null,
     };
 
     /// <summary>The daily list reads only results, so a new one says when its questions were answered again.</summary>
-    private static NewMockEvent[] RecordRedo(SoloRound after)
+    private static NewMockEvent[] RecordRedo(SoloMock after)
     {
         var redone = after.ActiveSteps.Where(state => state.IsFinished).Select(state => state.Step);
         var isDone = !after.Account.Weakest.Select(state => state.Step).Except(redone).Any();
-        return isDone && new ReviewLog(after.Round.Session.Events).Result is { IsRedone: false } result
+        return isDone && new ReviewLog(after.MockState.Session.Events).Result is { IsRedone: false } result
             ? [ReviewLog.CreateEvent(result with { IsRedone = true })]
             : [];
     }

@@ -1,15 +1,15 @@
 using System.Collections.Immutable;
 using Interview.Mocks.Conversation;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 
 namespace Interview.Mocks.Solo;
 
 /// <summary>A step, and what has happened in it.</summary>
-public sealed record StepState(SoloRound Solo, SoloStep Step, ImmutableArray<StepEvent> Events)
+public sealed record StepState(SoloMock Solo, SoloStep Step, ImmutableArray<StepEvent> Events)
 {
     public bool IsRedo { get; init; }
 
-    public Round Round => Solo.Round;
+    public MockState MockState => Solo.MockState;
 
     public string Section => Solo.GetSection(Step);
 
@@ -18,7 +18,7 @@ public sealed record StepState(SoloRound Solo, SoloStep Step, ImmutableArray<Ste
     {
         get
         {
-            var board = Round.GetDocument(MockDocument.Board);
+            var board = MockState.GetDocument(MockDocument.Board);
             return IsRedo ? board with { Text = board.LateText ?? board.Text } : board;
         }
     }
@@ -26,7 +26,7 @@ public sealed record StepState(SoloRound Solo, SoloStep Step, ImmutableArray<Ste
     public bool IsFinished => Events.OfType<StepFinished>().Any();
 
     /// <summary>Whether it's opened from the report, so that nothing in it can change.</summary>
-    public bool IsReadOnly => Round.Session.IsEnded && !IsRedo;
+    public bool IsReadOnly => MockState.Session.IsEnded && !IsRedo;
 
     public bool IsRevealed => IsReadOnly || Events.OfType<AnswerRevealed>().Any();
 

@@ -5,13 +5,13 @@ using Interview.Questions.Scripts;
 namespace Interview.Mocks.Solo;
 
 /// <summary>The candidate's account of their whole design, and its effect on Defend.</summary>
-internal sealed class Walkthrough(Round round, SoloPlan plan)
+internal sealed class Walkthrough(MockState state, SoloPlan plan)
 {
-    /// <summary>The design's points, without any that would give one of the round's drills away.</summary>
+    /// <summary>The design's points, without any that would give one of the session's drills away.</summary>
     public ImmutableArray<RubricPoint> Points { get; } =
     [
-        .. SpokenQuestion.ListPoints(round, round.DesignStage).Where(point =>
-            !plan.Steps.Any(step => step.IsDrill && round.Script.Drills[step.Index].Point == point.Number)),
+        .. SpokenQuestion.ListPoints(state, state.DesignStage).Where(point =>
+            !plan.Steps.Any(step => step.IsDrill && state.Script.Drills[step.Index].Point == point.Number)),
     ];
 
     /// <summary>Returns the plan's steps, with the points that were left out asked first, in place of others.</summary>

@@ -1,6 +1,6 @@
 namespace Interview.Mocks.Verdicts;
 
-/// <summary>An AI's opinion of a round. Nothing in it is verified, and it changes no result.</summary>
+/// <summary>An AI's opinion of a session. Nothing in it is verified, and it changes no result.</summary>
 /// <param name="Text">The whole reply, in Markdown.</param>
 public sealed record Critique(string Text = "")
 {

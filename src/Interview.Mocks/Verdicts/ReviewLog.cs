@@ -1,8 +1,8 @@
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 
 namespace Interview.Mocks.Verdicts;
 
-/// <summary>What's added to a round after its end: its result, and an AI's critique.</summary>
+/// <summary>What's added to a session after its end: its result, and an AI's critique.</summary>
 /// <remarks>
 /// Each is a <see cref="MockEventKind.Reviewed"/> event with a tag, a space, and JSON. The latest wins.
 /// </remarks>
@@ -19,7 +19,7 @@ public sealed class ReviewLog(IEnumerable<MockEvent> events)
     public Critique? Critique => field ??= ReadLast<Critique>(CritiqueTag);
 
     /// <summary>The result after the last change; null before the first one.</summary>
-    public RoundResult? Result => field ??= ReadLast<RoundResult>(ResultTag);
+    public MockResult? Result => field ??= ReadLast<MockResult>(ResultTag);
 
     /// <summary>The time of the first result, or null if there is none.</summary>
     public DateTimeOffset? SettledAt => _eventsByTag[ResultTag].FirstOrDefault()?.At;
@@ -29,7 +29,7 @@ public sealed class ReviewLog(IEnumerable<MockEvent> events)
 
     public static NewMockEvent CreateEvent(Critique critique) => CreateEvent(MockRole.Candidate, CritiqueTag, critique);
 
-    public static NewMockEvent CreateEvent(RoundResult result) => CreateEvent(MockRole.Interviewer, ResultTag, result);
+    public static NewMockEvent CreateEvent(MockResult result) => CreateEvent(MockRole.Interviewer, ResultTag, result);
 
     private static NewMockEvent CreateEvent<T>(MockRole by, string tag, T payload) =>
         new(by, MockEventKind.Reviewed, $"{tag} {EventJson.Write(payload)}");

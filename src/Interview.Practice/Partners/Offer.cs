@@ -11,7 +11,7 @@ public sealed record Offer(Seeker Seeker, Seeker Partner, TimeSlot Slot)
     /// <summary>How many levels they're apart.</summary>
     public int Gap => Math.Abs(Seeker.Level - Partner.Level);
 
-    /// <summary>The ascending sort key: closest level, longest rounds, earliest time, longest wait.</summary>
+    /// <summary>The ascending sort key: closest level, longest sessions, earliest time, longest wait.</summary>
     public (int, int, DateTimeOffset, DateTimeOffset) Rank => (Gap, -Slot.Minutes, Slot.Start, Partner.Since);
 
     /// <summary>Determines whether to match automatically now. Mixed levels first wait for a closer match.</summary>

@@ -22,8 +22,8 @@ public static class PartnerFit
         && !Overlap(seeker.Teams, other.Applications)
         && !Overlap(other.Teams, seeker.Applications);
 
-    /// <summary>Returns the number of rounds that two users would have, or 0 if they're incompatible.</summary>
-    public static int CountRounds(Seeker seeker, Seeker other)
+    /// <summary>Returns the number of sessions that two users would have, or 0 if they're incompatible.</summary>
+    public static int CountSessions(Seeker seeker, Seeker other)
     {
         var shareLanguage = (seeker.Languages & other.Languages) != 0;
         if (!shareLanguage || !MayMeet(seeker, other) || EitherAvoids(seeker, other))
@@ -31,25 +31,25 @@ public static class PartnerFit
             return 0;
         }
 
-        var rounds = 0;
+        var sessions = 0;
         if (seeker.WantsToAsk && other.WantsToAnswer)
         {
-            rounds++;
+            sessions++;
         }
 
         if (other.WantsToAsk && seeker.WantsToAnswer)
         {
-            rounds++;
+            sessions++;
         }
 
-        return rounds;
+        return sessions;
     }
 
     /// <summary>Offers two users their longest, then earliest, slot, or returns null if they can't meet.</summary>
     public static Offer? FindOffer(Seeker seeker, Seeker other, DateTimeOffset now)
     {
-        var rounds = CountRounds(seeker, other);
-        if (rounds == 0)
+        var sessions = CountSessions(seeker, other);
+        if (sessions == 0)
         {
             return null;
         }
@@ -60,8 +60,8 @@ public static class PartnerFit
             return null;
         }
 
-        var slot = FindBest(common, rounds, now + GetNotice(seeker, other))
-            ?? FindBest(common, rounds, now + ShortNotice);
+        var slot = FindBest(common, sessions, now + GetNotice(seeker, other))
+            ?? FindBest(common, sessions, now + ShortNotice);
         if (slot is null)
         {
             return null;
@@ -80,21 +80,21 @@ public static class PartnerFit
         TimeSpan.FromHours(seeker.GetsEmails && other.GetsEmails ? NoticeHoursWithEmails : NoticeHoursWithoutEmails);
 
     /// <summary>Returns the hourly slots within free time, starting no sooner than the given time.</summary>
-    public static IEnumerable<TimeSlot> FindSlots(FreeTime free, int rounds, DateTimeOffset earliest) =>
+    public static IEnumerable<TimeSlot> FindSlots(FreeTime free, int sessions, DateTimeOffset earliest) =>
         from period in free.Periods
         let rest = RestFrom(period, earliest)
         from hours in Enumerable.Range(0, Math.Max(0, (int)rest.Length.TotalHours))
-        select TimeSlot.Within(rest with { Start = rest.Start.AddHours(hours) }, rounds)!.Value;
+        select TimeSlot.Within(rest with { Start = rest.Start.AddHours(hours) }, sessions)!.Value;
 
     private static bool EitherAvoids(Seeker seeker, Seeker other) =>
         seeker.Avoids.Contains(other.Id) || other.Avoids.Contains(seeker.Id);
 
-    private static TimeSlot? FindBest(FreeTime free, int rounds, DateTimeOffset earliest)
+    private static TimeSlot? FindBest(FreeTime free, int sessions, DateTimeOffset earliest)
     {
         TimeSlot? best = null;
         foreach (var period in free.Periods)
         {
-            var slot = TimeSlot.Within(RestFrom(period, earliest), rounds);
+            var slot = TimeSlot.Within(RestFrom(period, earliest), sessions);
             if (slot?.Minutes > (best?.Minutes ?? 0))
             {
                 best = slot;

@@ -31,7 +31,7 @@ public static class PartnerOutreach
             // A seeker doesn't invite back the user who has just invited them.
             var inviterId = invitations.Find(invitation => invitation.Partner.Id == seeker.Id)?.Seeker.Id;
             var sent = uninvited
-                .Where(other => PartnerFit.CountRounds(seeker, other) > 0 && other.Id != inviterId)
+                .Where(other => PartnerFit.CountSessions(seeker, other) > 0 && other.Id != inviterId)
                 .OrderBy(other => Math.Abs(other.Level - seeker.Level))
                 .ThenBy(other => other.Taken.Length)
                 .Select(other => CreateInvitation(seeker, other, now))
@@ -48,10 +48,10 @@ public static class PartnerOutreach
     /// <summary>Offers one of the seeker's slots in the other user's daytime, preferably outside work.</summary>
     private static Offer? CreateInvitation(Seeker seeker, Seeker other, DateTimeOffset now)
     {
-        var rounds = PartnerFit.CountRounds(seeker, other);
+        var sessions = PartnerFit.CountSessions(seeker, other);
         var earliest = now + PartnerFit.GetNotice(seeker, other);
         var offers =
-            from slot in PartnerFit.FindSlots(seeker.Free, rounds, earliest)
+            from slot in PartnerFit.FindSlots(seeker.Free, sessions, earliest)
             let localStart = TimeZoneInfo.ConvertTime(slot.Start, other.Zone)
             where IsInDaytime(localStart, slot.Period.Length)
             where !other.Taken.Any(slot.Period.Overlaps)

@@ -23,8 +23,8 @@ public static class QueueMatching
 
     private static Offer? FindOfferForNow(Seeker seeker, Seeker other, DateTimeOffset now)
     {
-        var rounds = PartnerFit.CountRounds(seeker, other);
-        if (rounds == 0)
+        var sessions = PartnerFit.CountSessions(seeker, other);
+        if (sessions == 0)
         {
             return null;
         }
@@ -36,6 +36,6 @@ public static class QueueMatching
             return null;
         }
 
-        return TimeSlot.Within(free[0], rounds) is { } slot ? new Offer(seeker, other, slot) : null;
+        return TimeSlot.Within(free[0], sessions) is { } slot ? new Offer(seeker, other, slot) : null;
     }
 }

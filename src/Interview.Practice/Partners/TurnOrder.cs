@@ -25,7 +25,7 @@ public static class TurnOrder
     /// Returns the candidate's choice, or the top design that's new to them and known to the partner.
     /// </summary>
     /// <param name="designs">All designs, the most asked first.</param>
-    /// <param name="taken">The other round's design, whose answers the candidate will see.</param>
+    /// <param name="taken">The other session's design, whose answers the candidate will see.</param>
     public static string ChooseTask(
         Experience candidate, Experience interviewer, IReadOnlyList<string> designs, string? taken)
     {

@@ -1,6 +1,6 @@
 using Interview.Data.Mocks;
 using Interview.Mocks.Reports;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Playback.Drawing;
 using Interview.Questions;
 using Interview.Questions.Mocks;
@@ -17,7 +17,7 @@ public sealed partial class DrawingRunPage
     /// <summary>The mock of a challenge.</summary>
     [Parameter] public string? Slug { get; set; }
 
-    /// <summary>The round whose drawing is copied.</summary>
+    /// <summary>The session whose drawing is copied.</summary>
     [Parameter] public Guid? Id { get; set; }
 
     [CascadingParameter] private HttpContext Context { get; set; } = null!;

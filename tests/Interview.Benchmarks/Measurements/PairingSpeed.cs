@@ -4,7 +4,7 @@ using Interview.Benchmarks.Apps;
 using Interview.Data.Accounts;
 using Interview.Data.Partners;
 using Interview.Data.Preferences;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Practice;
 using Interview.Practice.Partners;
 using Interview.Questions;

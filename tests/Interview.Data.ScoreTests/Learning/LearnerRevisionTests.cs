@@ -4,7 +4,7 @@ using Interview.Data.Model;
 using Interview.Data.Preferences;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Mocks;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Practice.Planning;
 using Microsoft.EntityFrameworkCore;
 
@@ -66,26 +66,26 @@ public abstract class LearnerRevisionTests(Database database)
     [Theory, InlineData(MockRole.Candidate), InlineData(MockRole.Interviewer)]
     public async Task A_mock_interview_changes_it_for_both_partners(MockRole role)
     {
-        var round = await Round.WithPartner(database);
+        var state = await Round.WithPartner(database);
 
         await AssertEachChanges(
-            round.Person(role),
-            () => round.Clock(MockEventKind.Started),
-            () => round.Clock(MockEventKind.Ended),
-            () => database.Mocks.Delete(round.Candidate, round.Id, Cancel));
+            state.Person(role),
+            () => state.Clock(MockEventKind.Started),
+            () => state.Clock(MockEventKind.Ended),
+            () => database.Mocks.Delete(state.Candidate, state.Id, Cancel));
     }
 
     [Fact]
     public async Task Merges_and_deletions_change_it()
     {
-        var round = await Round.WithPartner(database);
-        var user = round.Interviewer;
+        var state = await Round.WithPartner(database);
+        var user = state.Interviewer;
         var visitor = await Learner.StartPractice(database);
 
         await AssertEachChanges(
             user,
             () => database.Transactions.Run(db => LearnerMerge.MoveRows(db, visitor.User, user), Cancel),
-            () => database.Data.Delete(round.Candidate, Cancel),
+            () => database.Data.Delete(state.Candidate, Cancel),
             () => database.Data.Delete(user, Cancel));
     }
 

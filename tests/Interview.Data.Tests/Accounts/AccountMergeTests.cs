@@ -13,7 +13,7 @@ using Interview.Data.Tests.Mocks;
 using Interview.Data.Tests.Partners;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Tests.Teams;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Practice.Planning;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.EntityFrameworkCore;

@@ -9,7 +9,7 @@ using Interview.Data.Tests.Mocks;
 using Interview.Data.Tests.Partners;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Tests.Teams;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Practice.Planning;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;
@@ -106,7 +106,7 @@ internal sealed class FilledTables(Database database)
         await round.Write(MockRole.Interviewer, MockDocument.Private, "A note");
         await using var node = await Club.Node(database, PartnerScope.Everyone);
         var matches = new QuickMatch(node);
-        var match = await matches.PlayRound(interviewer, await matches.Account());
+        var match = await matches.PlaySession(interviewer, await matches.Account());
         await node.GetRequiredService<MatchFeedback>()
             .Send(interviewer, match, new(default, ["Scope", "API"], "Estimates", "caching", ""), Learner.Cancel);
     }

@@ -2,7 +2,7 @@ using System.Text.Json;
 using Interview.Data.Accounts;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Mocks;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;

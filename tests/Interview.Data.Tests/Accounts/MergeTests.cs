@@ -2,7 +2,7 @@ using Interview.Data.Preferences;
 using Interview.Data.Sessions;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Teams;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Practice.Planning;
 using Microsoft.EntityFrameworkCore;
 

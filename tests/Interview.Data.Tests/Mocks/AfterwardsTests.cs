@@ -1,12 +1,12 @@
 using Interview.Data.Mocks;
 using Interview.Data.Tests.Accounts;
 using Interview.Data.Tests.Databases;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Tests.Mocks;
 
-/// <summary>Tests what follows an interview: sharing the report, a second round, sign-in, and deletion.</summary>
+/// <summary>Tests what follows an interview: sharing the report, a second session, sign-in, and deletion.</summary>
 public abstract class AfterwardsTests(Database database)
 {
     private MockSessions Sessions => database.Mocks;
@@ -14,57 +14,57 @@ public abstract class AfterwardsTests(Database database)
     [Fact]
     public async Task The_candidate_shares_the_report_and_withdraws_the_link()
     {
-        var round = await Round.WithPartner(database);
+        var state = await Round.WithPartner(database);
         Assert.Equal(
             new(MockOutcome.NotFound),
-            await database.MockShareLinks.Share(round.Interviewer, round.Id, isShared: true, Learner.Cancel));
-        var (_, key) = await database.MockShareLinks.Share(round.Candidate, round.Id, isShared: true, Learner.Cancel);
+            await database.MockShareLinks.Share(state.Interviewer, state.Id, isShared: true, Learner.Cancel));
+        var (_, key) = await database.MockShareLinks.Share(state.Candidate, state.Id, isShared: true, Learner.Cancel);
 
         Assert.Null(await database.MockShareLinks.FindShared(key!, Learner.Cancel));
-        await round.Clock(MockEventKind.Started, MockEventKind.Ended);
+        await state.Clock(MockEventKind.Started, MockEventKind.Ended);
         var shared = await database.MockShareLinks.FindShared(key!, Learner.Cancel);
-        Assert.Equal((round.Id, MockRole.Candidate), (shared!.Id, shared.Role));
+        Assert.Equal((state.Id, MockRole.Candidate), (shared!.Id, shared.Role));
 
         Assert.Equal(
             new(MockOutcome.Succeeded),
-            await database.MockShareLinks.Share(round.Candidate, round.Id, isShared: false, Learner.Cancel));
+            await database.MockShareLinks.Share(state.Candidate, state.Id, isShared: false, Learner.Cancel));
         Assert.Null(await database.MockShareLinks.FindShared(key!, Learner.Cancel));
         Assert.NotEqual(
             key,
-            (await database.MockShareLinks.Share(round.Candidate, round.Id, isShared: true, Learner.Cancel)).Value);
+            (await database.MockShareLinks.Share(state.Candidate, state.Id, isShared: true, Learner.Cancel)).Value);
     }
 
     [Fact]
     public async Task Sharing_a_report_again_returns_the_link_that_it_already_has()
     {
-        var round = await Round.WithPartner(database);
-        var first = await database.MockShareLinks.Share(round.Candidate, round.Id, isShared: true, Learner.Cancel);
+        var state = await Round.WithPartner(database);
+        var first = await database.MockShareLinks.Share(state.Candidate, state.Id, isShared: true, Learner.Cancel);
 
-        var second = await database.MockShareLinks.Share(round.Candidate, round.Id, isShared: true, Learner.Cancel);
+        var second = await database.MockShareLinks.Share(state.Candidate, state.Id, isShared: true, Learner.Cancel);
 
         Assert.NotNull(first.Value);
         Assert.Equal(first.Value, second.Value);
     }
 
     [Fact]
-    public async Task Two_who_swap_roles_at_once_meet_in_one_second_round()
+    public async Task Two_who_swap_roles_at_once_meet_in_one_second_mock()
     {
-        var round = await Round.WithPartner(database);
-        await round.Clock(MockEventKind.Started);
+        var state = await Round.WithPartner(database);
+        await state.Clock(MockEventKind.Started);
         Assert.Equal(
-            new(MockOutcome.WrongState), await Sessions.Swap(round.Candidate, round.Id, "payments", Learner.Cancel));
-        await round.Clock(MockEventKind.Ended);
+            new(MockOutcome.WrongState), await Sessions.Swap(state.Candidate, state.Id, "payments", Learner.Cancel));
+        await state.Clock(MockEventKind.Ended);
 
         var swaps = await Task.WhenAll(
-            Sessions.Swap(round.Candidate, round.Id, "payments", Learner.Cancel),
-            Sessions.Swap(round.Interviewer, round.Id, "payments", Learner.Cancel));
+            Sessions.Swap(state.Candidate, state.Id, "payments", Learner.Cancel),
+            Sessions.Swap(state.Interviewer, state.Id, "payments", Learner.Cancel));
 
         var next = Assert.Single(swaps, swap => swap.Outcome == MockOutcome.Succeeded).Value!.Value;
-        Assert.Equal(next, (await round.SeenBy(MockRole.Candidate)).NextRound);
-        Assert.Equal(next, (await round.SeenBy(MockRole.Interviewer)).NextRound);
-        Assert.Equal(next, await database.MockInvitations.JoinNextRound(round.Candidate, round.Id, Learner.Cancel));
-        Assert.Equal(next, await database.MockInvitations.JoinNextRound(round.Interviewer, round.Id, Learner.Cancel));
-        var second = (await Sessions.Find(round.Interviewer, next, Learner.Cancel))!;
+        Assert.Equal(next, (await state.SeenBy(MockRole.Candidate)).NextSession);
+        Assert.Equal(next, (await state.SeenBy(MockRole.Interviewer)).NextSession);
+        Assert.Equal(next, await database.MockInvitations.JoinNextSession(state.Candidate, state.Id, Learner.Cancel));
+        Assert.Equal(next, await database.MockInvitations.JoinNextSession(state.Interviewer, state.Id, Learner.Cancel));
+        var second = (await Sessions.Find(state.Interviewer, next, Learner.Cancel))!;
         Assert.Equal((MockRole.Candidate, true, "payments"), (second.Role, second.HasPartner, second.Mock));
         Assert.False(second.IsStarted);
     }
@@ -72,49 +72,49 @@ public abstract class AfterwardsTests(Database database)
     [Fact]
     public async Task Who_practiced_alone_has_nobody_to_swap_with()
     {
-        var round = await Round.Alone(database);
-        await round.Clock(MockEventKind.Started, MockEventKind.Ended);
+        var state = await Round.Alone(database);
+        await state.Clock(MockEventKind.Started, MockEventKind.Ended);
 
         Assert.Equal(
-            new(MockOutcome.NoPartner), await Sessions.Swap(round.Candidate, round.Id, "payments", Learner.Cancel));
+            new(MockOutcome.NoPartner), await Sessions.Swap(state.Candidate, state.Id, "payments", Learner.Cancel));
     }
 
     [Fact]
     public async Task An_interview_is_deleted_with_its_candidate()
     {
-        var round = await CreateFinishedRound();
+        var state = await CreateFinishedSession();
 
-        await database.Data.Delete(round.Candidate, Learner.Cancel);
+        await database.Data.Delete(state.Candidate, Learner.Cancel);
 
-        Assert.Null(await Sessions.Find(round.Interviewer, round.Id, Learner.Cancel));
+        Assert.Null(await Sessions.Find(state.Interviewer, state.Id, Learner.Cancel));
         await using var db = database.Context();
-        Assert.False(await db.MockEvents.AnyAsync(other => other.SessionId == round.Id, Learner.Cancel));
-        Assert.False(await db.MockPapers.AnyAsync(paper => paper.SessionId == round.Id, Learner.Cancel));
+        Assert.False(await db.MockEvents.AnyAsync(other => other.SessionId == state.Id, Learner.Cancel));
+        Assert.False(await db.MockPapers.AnyAsync(paper => paper.SessionId == state.Id, Learner.Cancel));
     }
 
     [Fact]
     public async Task Only_the_candidate_deletes_an_interview_for_both()
     {
-        var round = await CreateFinishedRound();
-        Assert.Equal(MockOutcome.NotFound, await Sessions.Delete(round.Interviewer, round.Id, Learner.Cancel));
+        var state = await CreateFinishedSession();
+        Assert.Equal(MockOutcome.NotFound, await Sessions.Delete(state.Interviewer, state.Id, Learner.Cancel));
 
-        Assert.Equal(MockOutcome.Succeeded, await Sessions.Delete(round.Candidate, round.Id, Learner.Cancel));
+        Assert.Equal(MockOutcome.Succeeded, await Sessions.Delete(state.Candidate, state.Id, Learner.Cancel));
 
-        Assert.Null(await Sessions.Find(round.Interviewer, round.Id, Learner.Cancel));
+        Assert.Null(await Sessions.Find(state.Interviewer, state.Id, Learner.Cancel));
         await using var db = database.Context();
-        Assert.False(await db.MockPapers.AnyAsync(paper => paper.SessionId == round.Id, Learner.Cancel));
+        Assert.False(await db.MockPapers.AnyAsync(paper => paper.SessionId == state.Id, Learner.Cancel));
     }
 
     [Fact]
     public async Task An_interviewer_who_leaves_takes_their_private_notes_and_leaves_the_rest()
     {
-        var round = await CreateFinishedRound();
+        var state = await CreateFinishedSession();
 
-        await database.Data.Delete(round.Interviewer, Learner.Cancel);
+        await database.Data.Delete(state.Interviewer, Learner.Cancel);
 
-        Assert.False((await round.SeenBy(MockRole.Candidate)).HasPartner);
+        Assert.False((await state.SeenBy(MockRole.Candidate)).HasPartner);
         await using var db = database.Context();
-        var papers = await db.MockPapers.Where(paper => paper.SessionId == round.Id)
+        var papers = await db.MockPapers.Where(paper => paper.SessionId == state.Id)
             .Select(paper => paper.Paper)
             .ToListAsync(Learner.Cancel);
         Assert.Equal([MockDocument.Notes], papers);
@@ -139,14 +139,14 @@ public abstract class AfterwardsTests(Database database)
     private Task<Guid> Visitor() => database.Visitors.Create(Learner.Cancel);
 
     /// <summary>Creates a finished interview with notes from both participants.</summary>
-    private async Task<Round> CreateFinishedRound()
+    private async Task<Round> CreateFinishedSession()
     {
-        var round = await Round.WithPartner(database);
-        await round.Clock(MockEventKind.Started);
-        await round.Write(MockRole.Candidate, MockDocument.Notes, "A cache");
-        await round.Write(MockRole.Interviewer, MockDocument.Private, "Forgot the hot keys.");
-        await round.Clock(MockEventKind.Ended);
-        return round;
+        var state = await Round.WithPartner(database);
+        await state.Clock(MockEventKind.Started);
+        await state.Write(MockRole.Candidate, MockDocument.Notes, "A cache");
+        await state.Write(MockRole.Interviewer, MockDocument.Private, "Forgot the hot keys.");
+        await state.Clock(MockEventKind.Ended);
+        return state;
     }
 }
 

@@ -1,6 +1,6 @@
 using Interview.Data.Mocks;
 using Interview.Data.Tests.Databases;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 
 namespace Interview.Data.Tests.Mocks;
 
@@ -9,18 +9,18 @@ public abstract class ConcurrentEventTests(Database database)
     [Fact]
     public async Task Computing_an_event_blocks_no_write_and_is_repeated_after_a_conflict()
     {
-        var round = await Round.Alone(database);
-        await round.Clock(MockEventKind.Started);
+        var state = await Round.Alone(database);
+        await state.Clock(MockEventKind.Started);
         var computing = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         using var written = new ManualResetEventSlim();
 
-        var slow = Task.Run(() => database.Mocks.Add(round.Candidate, round.Id, Reply, Learner.Cancel), Learner.Cancel);
+        var slow = Task.Run(() => database.Mocks.Add(state.Candidate, state.Id, Reply, Learner.Cancel), Learner.Cancel);
         await computing.Task;
-        Assert.Equal(MockOutcome.Succeeded, await round.AddEvent(MockRole.Candidate, MockEventKind.Said, "Hello"));
+        Assert.Equal(MockOutcome.Succeeded, await state.AddEvent(MockRole.Candidate, MockEventKind.Said, "Hello"));
         written.Set();
 
         Assert.Equal(MockOutcome.Succeeded, await slow);
-        Assert.Equal(["", "Hello", "Re: Hello"], (await round.SeenBy(MockRole.Candidate)).Events.Select(e => e.Text));
+        Assert.Equal(["", "Hello", "Re: Hello"], (await state.SeenBy(MockRole.Candidate)).Events.Select(e => e.Text));
 
         NewMockEvent[] Reply(MockSession session)
         {

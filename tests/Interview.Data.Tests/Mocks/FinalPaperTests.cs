@@ -1,6 +1,6 @@
 using Interview.Data.Mocks;
 using Interview.Data.Tests.Databases;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 
 namespace Interview.Data.Tests.Mocks;
 
@@ -14,59 +14,59 @@ public abstract class FinalPaperTests(Database database)
     [InlineData(MockDocument.Code)]
     public async Task A_save_in_flight_counts_and_later_text_is_kept_apart(MockDocument paper)
     {
-        var round = await Round.WithPartner(database);
-        await round.Clock(MockEventKind.Started, MockEventKind.Ended);
+        var state = await Round.WithPartner(database);
+        await state.Clock(MockEventKind.Started, MockEventKind.Ended);
         database.Clock.Advance(TimeSpan.FromSeconds(10));
-        var inFlight = await round.Write(MockRole.Candidate, paper, "In flight");
+        var inFlight = await state.Write(MockRole.Candidate, paper, "In flight");
         database.Clock.Advance(TimeSpan.FromSeconds(1));
 
-        var late = await round.Write(MockRole.Candidate, paper, "Late", inFlight.Value!.Number);
-        await round.Write(MockRole.Candidate, paper, "Later", late.Value!.Number);
+        var late = await state.Write(MockRole.Candidate, paper, "Late", inFlight.Value!.Number);
+        await state.Write(MockRole.Candidate, paper, "Later", late.Value!.Number);
 
-        var stored = (await round.PapersOf(MockRole.Interviewer))[paper];
+        var stored = (await state.PapersOf(MockRole.Interviewer))[paper];
         Assert.Equal(("In flight", "Later"), (stored.Text, stored.LateText));
     }
 
     [Fact]
     public async Task Restoring_a_version_after_the_end_does_not_count()
     {
-        var round = await Round.Alone(database);
-        var first = await round.Write(MockRole.Candidate, MockDocument.Notes, "The first design");
-        await round.Write(MockRole.Candidate, MockDocument.Notes, "Final");
-        await round.Clock(MockEventKind.Started, MockEventKind.Ended);
+        var state = await Round.Alone(database);
+        var first = await state.Write(MockRole.Candidate, MockDocument.Notes, "The first design");
+        await state.Write(MockRole.Candidate, MockDocument.Notes, "Final");
+        await state.Clock(MockEventKind.Started, MockEventKind.Ended);
         database.Clock.Advance(TimeSpan.FromMinutes(1));
 
         await database.MockDocuments.Restore(
-            round.Candidate, round.Id, MockDocument.Notes, first.Value!.Number, Learner.Cancel);
+            state.Candidate, state.Id, MockDocument.Notes, first.Value!.Number, Learner.Cancel);
 
-        var stored = (await round.PapersOf(MockRole.Candidate))[MockDocument.Notes];
+        var stored = (await state.PapersOf(MockRole.Candidate))[MockDocument.Notes];
         Assert.Equal(("Final", "The first design"), (stored.Text, stored.LateText));
     }
 
     [Fact]
     public async Task A_review_ends_the_grace_period()
     {
-        var round = await Round.Alone(database);
-        await round.Clock(MockEventKind.Started, MockEventKind.Ended);
+        var state = await Round.Alone(database);
+        await state.Clock(MockEventKind.Started, MockEventKind.Ended);
         Assert.Equal(
-            MockOutcome.Succeeded, await round.AddEvent(MockRole.Interviewer, MockEventKind.Reviewed, "result {}"));
+            MockOutcome.Succeeded, await state.AddEvent(MockRole.Interviewer, MockEventKind.Reviewed, "result {}"));
 
-        await round.Write(MockRole.Candidate, MockDocument.Notes, "The rubric");
+        await state.Write(MockRole.Candidate, MockDocument.Notes, "The rubric");
 
-        var stored = (await round.PapersOf(MockRole.Candidate))[MockDocument.Notes];
+        var stored = (await state.PapersOf(MockRole.Candidate))[MockDocument.Notes];
         Assert.Equal(("", "The rubric"), (stored.Text, stored.LateText));
     }
 
     [Fact]
     public async Task The_interviewer_can_finish_their_private_notes()
     {
-        var round = await Round.WithPartner(database);
-        await round.Clock(MockEventKind.Started, MockEventKind.Ended);
+        var state = await Round.WithPartner(database);
+        await state.Clock(MockEventKind.Started, MockEventKind.Ended);
         database.Clock.Advance(TimeSpan.FromHours(1));
 
-        await round.Write(MockRole.Interviewer, MockDocument.Private, "Hire");
+        await state.Write(MockRole.Interviewer, MockDocument.Private, "Hire");
 
-        Assert.Equal("Hire", (await round.PapersOf(MockRole.Interviewer))[MockDocument.Private].Text);
+        Assert.Equal("Hire", (await state.PapersOf(MockRole.Interviewer))[MockDocument.Private].Text);
     }
 }
 

@@ -1,7 +1,7 @@
 using Interview.Data.Live;
 using Interview.Data.Mocks;
 using Interview.Data.Tests.Databases;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Mocks;
@@ -11,11 +11,11 @@ public abstract class FollowTests(Database database)
     [Fact]
     public async Task A_change_wakes_the_one_who_follows()
     {
-        var round = await Round.WithPartner(database);
+        var state = await Round.WithPartner(database);
 
-        await Follower.AssertNotified(database.Mocks, round, () => round.Clock(MockEventKind.Started));
+        await Follower.AssertNotified(database.Mocks, state, () => state.Clock(MockEventKind.Started));
         await Follower.AssertNotified(
-            database.Mocks, round, () => round.Write(MockRole.Candidate, MockDocument.Notes, "A cache"));
+            database.Mocks, state, () => state.Write(MockRole.Candidate, MockDocument.Notes, "A cache"));
     }
 
     [Fact]
@@ -34,9 +34,9 @@ public abstract class FollowTests(Database database)
     [Fact]
     public async Task For_a_stranger_there_is_nothing_to_follow()
     {
-        var round = await Round.WithPartner(database);
+        var state = await Round.WithPartner(database);
 
-        var numbers = database.Mocks.WatchChanges(await Visitor(), round.Id, Learner.Cancel);
+        var numbers = database.Mocks.WatchChanges(await Visitor(), state.Id, Learner.Cancel);
 
         Assert.Empty(
             await numbers.ToListAsync(Learner.Cancel).AsTask().WaitAsync(Follower.WaitTimeout, Learner.Cancel));
@@ -45,23 +45,23 @@ public abstract class FollowTests(Database database)
     [Fact]
     public async Task The_last_follower_who_leaves_leaves_nothing_behind()
     {
-        var round = await Round.WithPartner(database);
+        var state = await Round.WithPartner(database);
         var changes = database.Services.GetRequiredService<ChangeNotifier>();
         using var gone = new CancellationTokenSource();
-        await using var leaving = database.Mocks.WatchChanges(round.Candidate, round.Id, gone.Token)
+        await using var leaving = database.Mocks.WatchChanges(state.Candidate, state.Id, gone.Token)
             .GetAsyncEnumerator(Learner.Cancel);
         Assert.True(await leaving.MoveNextAsync());
 
-        await Follower.AssertNotified(database.Mocks, round, async () =>
+        await Follower.AssertNotified(database.Mocks, state, async () =>
         {
             var waiting = leaving.MoveNextAsync().AsTask();
             await gone.CancelAsync();
             await Assert.ThrowsAnyAsync<OperationCanceledException>(() => waiting);
-            Assert.True(changes.HasSubscribers(round.Id));
-            await round.Clock(MockEventKind.Started);
+            Assert.True(changes.HasSubscribers(state.Id));
+            await state.Clock(MockEventKind.Started);
         });
 
-        Assert.False(changes.HasSubscribers(round.Id));
+        Assert.False(changes.HasSubscribers(state.Id));
     }
 
     private Task<Guid> Visitor() => database.Visitors.Create(Learner.Cancel);

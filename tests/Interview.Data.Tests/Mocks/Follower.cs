@@ -10,8 +10,8 @@ internal static class Follower
     public static readonly TimeSpan WaitTimeout = TimeSpan.FromMinutes(2);
 
     /// <summary>Makes a change and asserts that the candidate is notified.</summary>
-    public static Task AssertNotified(MockSessions sessions, Round round, Func<Task> change) =>
-        AssertNotified(sessions, round.Candidate, round.Id, change);
+    public static Task AssertNotified(MockSessions sessions, Round state, Func<Task> change) =>
+        AssertNotified(sessions, state.Candidate, state.Id, change);
 
     /// <summary>Makes a change and asserts that the given person is notified.</summary>
     public static async Task AssertNotified(MockSessions sessions, Guid person, Guid id, Func<Task> change)

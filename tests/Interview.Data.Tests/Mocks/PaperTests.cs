@@ -1,6 +1,6 @@
 using Interview.Data.Mocks;
 using Interview.Data.Tests.Databases;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 
 namespace Interview.Data.Tests.Mocks;
 
@@ -13,60 +13,60 @@ public abstract class PaperTests(Database database)
     [InlineData(MockDocument.Private, MockRole.Interviewer, MockRole.Candidate)]
     public async Task A_paper_belongs_to_one_of_the_two(MockDocument paper, MockRole owner, MockRole other)
     {
-        var round = await Round.WithPartner(database);
+        var state = await Round.WithPartner(database);
 
-        Assert.Equal("Mine", (await round.Write(owner, paper, "Mine")).Value!.Text);
-        Assert.Equal(new(MockOutcome.WrongRole), await round.Write(other, paper, "Not mine"));
+        Assert.Equal("Mine", (await state.Write(owner, paper, "Mine")).Value!.Text);
+        Assert.Equal(new(MockOutcome.WrongRole), await state.Write(other, paper, "Not mine"));
 
-        Assert.Equal("Mine", (await round.PapersOf(owner))[paper].Text);
+        Assert.Equal("Mine", (await state.PapersOf(owner))[paper].Text);
     }
 
     [Fact]
     public async Task A_change_of_an_old_text_overwrites_nothing()
     {
-        var round = await Round.Alone(database);
-        var first = await Notes(round, "A cache", basedOn: 0);
-        var second = await Notes(round, "A cache and a queue", first.Number);
+        var state = await Round.Alone(database);
+        var first = await Notes(state, "A cache", basedOn: 0);
+        var second = await Notes(state, "A cache and a queue", first.Number);
 
-        var late = await Notes(round, "A cache and a log", first.Number);
+        var late = await Notes(state, "A cache and a log", first.Number);
 
         Assert.Equal(second, late);
-        Assert.Equal(second, (await round.PapersOf(MockRole.Candidate))[MockDocument.Notes]);
-        Assert.Equal("A cache and a log", (await Notes(round, "A cache and a log", second.Number)).Text);
+        Assert.Equal(second, (await state.PapersOf(MockRole.Candidate))[MockDocument.Notes]);
+        Assert.Equal("A cache and a log", (await Notes(state, "A cache and a log", second.Number)).Text);
     }
 
     [Fact]
     public async Task The_same_text_twice_is_one_change()
     {
-        var round = await Round.Alone(database);
-        var first = await Notes(round, "A cache", basedOn: 0);
+        var state = await Round.Alone(database);
+        var first = await Notes(state, "A cache", basedOn: 0);
 
-        Assert.Equal(first, await Notes(round, "A cache", basedOn: 0));
-        Assert.Equal(first, await Notes(round, "A cache", basedOn: null));
+        Assert.Equal(first, await Notes(state, "A cache", basedOn: 0));
+        Assert.Equal(first, await Notes(state, "A cache", basedOn: null));
     }
 
     [Fact]
     public async Task A_text_that_is_too_long_is_refused_and_the_earlier_one_stays()
     {
-        var round = await Round.Alone(database);
+        var state = await Round.Alone(database);
         var longest = new string('x', MockDocuments.MaxLength);
-        await Notes(round, longest, basedOn: 0);
+        await Notes(state, longest, basedOn: 0);
 
         Assert.Equal(
-            new(MockOutcome.DocumentTooLong), await round.Write(MockRole.Candidate, MockDocument.Notes, longest + "x"));
+            new(MockOutcome.DocumentTooLong), await state.Write(MockRole.Candidate, MockDocument.Notes, longest + "x"));
 
-        Assert.Equal(longest, (await round.PapersOf(MockRole.Candidate))[MockDocument.Notes].Text);
+        Assert.Equal(longest, (await state.PapersOf(MockRole.Candidate))[MockDocument.Notes].Text);
     }
 
     [Fact]
     public async Task Who_has_read_as_far_as_a_number_gets_what_came_later()
     {
-        var round = await Round.Alone(database);
-        var notes = await Notes(round, "A cache", basedOn: 0);
-        await round.Write(MockRole.Candidate, MockDocument.Sizing, "6M / day");
+        var state = await Round.Alone(database);
+        var notes = await Notes(state, "A cache", basedOn: 0);
+        await state.Write(MockRole.Candidate, MockDocument.Sizing, "6M / day");
 
         var later = await database.MockDocuments.Load(
-            await round.SeenBy(MockRole.Candidate), notes.Number, Learner.Cancel);
+            await state.SeenBy(MockRole.Candidate), notes.Number, Learner.Cancel);
 
         Assert.Equal(MockDocument.Sizing, Assert.Single(later).Key);
     }
@@ -75,17 +75,17 @@ public abstract class PaperTests(Database database)
     public async Task Of_thirty_changes_at_once_none_is_lost_and_their_numbers_follow_each_other()
     {
         const int Each = 15;
-        var round = await Round.WithPartner(database);
-        await round.Clock(MockEventKind.Started);
-        var start = (await round.SeenBy(MockRole.Candidate)).Events[^1].Number;
+        var state = await Round.WithPartner(database);
+        await state.Clock(MockEventKind.Started);
+        var start = (await state.SeenBy(MockRole.Candidate)).Events[^1].Number;
 
         var written = Task.WhenAll(Enumerable.Range(0, Each).Select(
-            turn => round.Write(MockRole.Candidate, MockDocument.Notes, $"Text {turn}")));
+            turn => state.Write(MockRole.Candidate, MockDocument.Notes, $"Text {turn}")));
         var said = await Task.WhenAll(Enumerable.Range(0, Each).Select(
-            turn => round.AddEvent((MockRole)(turn % 2), MockEventKind.Said, $"Word {turn}")));
+            turn => state.AddEvent((MockRole)(turn % 2), MockEventKind.Said, $"Word {turn}")));
 
         Assert.All(said, outcome => Assert.Equal(MockOutcome.Succeeded, outcome));
-        var words = (await round.SeenBy(MockRole.Candidate)).Events
+        var words = (await state.SeenBy(MockRole.Candidate)).Events
             .Where(other => other.Kind == MockEventKind.Said)
             .ToList();
         Assert.Equal(Each, words.Select(word => word.Text).Distinct(StringComparer.Ordinal).Count());
@@ -93,8 +93,8 @@ public abstract class PaperTests(Database database)
         Assert.Equal(Enumerable.Range(start + 1, 2 * Each), numbers.Order());
     }
 
-    private static async Task<DocumentText> Notes(Round round, string text, int? basedOn) =>
-        (await round.Write(MockRole.Candidate, MockDocument.Notes, text, basedOn)).Value
+    private static async Task<DocumentText> Notes(Round state, string text, int? basedOn) =>
+        (await state.Write(MockRole.Candidate, MockDocument.Notes, text, basedOn)).Value
             ?? throw new InvalidOperationException("not written");
 }
 

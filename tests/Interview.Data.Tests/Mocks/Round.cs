@@ -1,6 +1,6 @@
 using Interview.Data.Mocks;
 using Interview.Data.Tests.Databases;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 
 namespace Interview.Data.Tests.Mocks;
 
@@ -18,7 +18,7 @@ internal sealed class Round
 
     public Guid Candidate { get; }
 
-    /// <summary>The interviewer, who is also the candidate in a solo round.</summary>
+    /// <summary>The interviewer, who is also the candidate in a solo mock.</summary>
     public Guid Interviewer { get; }
 
     public static async Task<Round> Alone(Database database)

@@ -1,13 +1,13 @@
 using Interview.Data.Mocks;
 using Interview.Data.Tests.Databases;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 
 namespace Interview.Data.Tests.Mocks;
 
 /// <summary>Who can do what before the clock starts, while it runs, in a pause, and after the end.</summary>
 public abstract class RuleTests(Database database)
 {
-    private const string NextRound = "0199f4bb-0000-7000-8000-000000000000";
+    private const string NextSession = "0199f4bb-0000-7000-8000-000000000000";
 
     [Theory]
     [InlineData(MockEventKind.Started, "", "interviewer", "nobody", "nobody", "nobody")]
@@ -22,7 +22,7 @@ public abstract class RuleTests(Database database)
     [InlineData(MockEventKind.Claimed, "quorum?w=2 3 all -", "nobody", "candidate", "candidate", "nobody")]
     [InlineData(MockEventKind.Marked, "0.0 met", "nobody", "both", "both", "both")]
     [InlineData(MockEventKind.Reviewed, "asked", "nobody", "nobody", "nobody", "nobody")]
-    [InlineData(MockEventKind.Swapped, NextRound, "nobody", "nobody", "nobody", "both")]
+    [InlineData(MockEventKind.Swapped, NextSession, "nobody", "nobody", "nobody", "both")]
     public async Task With_a_partner_each_does_what_belongs_to_their_role(
         MockEventKind kind, string text, string before, string running, string paused, string ended)
     {
@@ -45,7 +45,7 @@ public abstract class RuleTests(Database database)
     [InlineData(MockEventKind.Claimed, "quorum?w=2 3 all -", "nobody", "candidate", "candidate", "nobody")]
     [InlineData(MockEventKind.Marked, "0.0 met", "nobody", "both", "both", "both")]
     [InlineData(MockEventKind.Reviewed, "asked", "nobody", "nobody", "nobody", "both")]
-    [InlineData(MockEventKind.Swapped, NextRound, "nobody", "nobody", "nobody", "nobody")]
+    [InlineData(MockEventKind.Swapped, NextSession, "nobody", "nobody", "nobody", "nobody")]
     public async Task Alone_one_person_does_it_all(
         MockEventKind kind, string text, string before, string running, string paused, string ended)
     {
@@ -59,12 +59,12 @@ public abstract class RuleTests(Database database)
     [InlineData(MockRole.Interviewer, MockRole.Candidate)]
     public async Task With_a_partner_nobody_speaks_for_the_other(MockRole self, MockRole other)
     {
-        var round = await Round.WithPartner(database);
-        await round.Clock(MockEventKind.Started);
+        var state = await Round.WithPartner(database);
+        await state.Clock(MockEventKind.Started);
 
         Assert.Equal(MockOutcome.WrongRole, await database.Mocks.Add(
-            round.Person(self),
-            round.Id,
+            state.Person(self),
+            state.Id,
             _ => [new NewMockEvent(other, MockEventKind.Said, "Hello")],
             TestContext.Current.CancellationToken));
     }
@@ -81,42 +81,42 @@ public abstract class RuleTests(Database database)
     [InlineData(MockEventKind.Ended, "now")]
     public async Task What_cannot_be_read_is_not_noted(MockEventKind kind, string text)
     {
-        var round = await Round.Alone(database);
-        await round.Clock(MockEventKind.Started);
+        var state = await Round.Alone(database);
+        await state.Clock(MockEventKind.Started);
 
-        Assert.Equal(MockOutcome.InvalidText, await round.AddEvent(MockRole.Interviewer, kind, text));
-        Assert.Equal(MockOutcome.InvalidText, await round.AddEvent(MockRole.Candidate, kind, text));
+        Assert.Equal(MockOutcome.InvalidText, await state.AddEvent(MockRole.Interviewer, kind, text));
+        Assert.Equal(MockOutcome.InvalidText, await state.AddEvent(MockRole.Candidate, kind, text));
 
-        Assert.Single((await round.SeenBy(MockRole.Candidate)).Events);
+        Assert.Single((await state.SeenBy(MockRole.Candidate)).Events);
     }
 
     [Fact]
     public async Task The_candidate_repairs_a_system_once_its_run_was_shown_and_until_the_end()
     {
         const string Text = "4.0 lost-update?style=atomic-increment";
-        var round = await Round.WithPartner(database);
-        await round.Clock(MockEventKind.Started);
-        Assert.Equal(MockOutcome.WrongState, await round.AddEvent(MockRole.Candidate, MockEventKind.Repaired, Text));
+        var state = await Round.WithPartner(database);
+        await state.Clock(MockEventKind.Started);
+        Assert.Equal(MockOutcome.WrongState, await state.AddEvent(MockRole.Candidate, MockEventKind.Repaired, Text));
 
-        Assert.Equal(MockOutcome.Succeeded, await round.AddEvent(MockRole.Interviewer, MockEventKind.Answered, "4.0"));
+        Assert.Equal(MockOutcome.Succeeded, await state.AddEvent(MockRole.Interviewer, MockEventKind.Answered, "4.0"));
 
-        Assert.Equal(MockOutcome.Succeeded, await round.AddEvent(MockRole.Candidate, MockEventKind.Repaired, Text));
-        Assert.Equal(MockOutcome.WrongRole, await round.AddEvent(MockRole.Interviewer, MockEventKind.Repaired, Text));
+        Assert.Equal(MockOutcome.Succeeded, await state.AddEvent(MockRole.Candidate, MockEventKind.Repaired, Text));
+        Assert.Equal(MockOutcome.WrongRole, await state.AddEvent(MockRole.Interviewer, MockEventKind.Repaired, Text));
         Assert.Equal(
             MockOutcome.WrongState,
-            await round.AddEvent(MockRole.Candidate, MockEventKind.Repaired, "4.1 lost-update"));
-        await round.Clock(MockEventKind.Ended);
-        Assert.Equal(MockOutcome.Ended, await round.AddEvent(MockRole.Candidate, MockEventKind.Repaired, Text));
+            await state.AddEvent(MockRole.Candidate, MockEventKind.Repaired, "4.1 lost-update"));
+        await state.Clock(MockEventKind.Ended);
+        Assert.Equal(MockOutcome.Ended, await state.AddEvent(MockRole.Candidate, MockEventKind.Repaired, Text));
     }
 
     [Fact]
     public async Task Where_one_of_several_things_cannot_happen_none_does()
     {
-        var round = await Round.Alone(database);
+        var state = await Round.Alone(database);
 
         Assert.Equal(MockOutcome.WrongState, await database.Mocks.Add(
-            round.Candidate,
-            round.Id,
+            state.Candidate,
+            state.Id,
             _ =>
             [
                 new NewMockEvent(MockRole.Interviewer, MockEventKind.Started),
@@ -124,7 +124,7 @@ public abstract class RuleTests(Database database)
             ],
             TestContext.Current.CancellationToken));
 
-        Assert.Empty((await round.SeenBy(MockRole.Candidate)).Events);
+        Assert.Empty((await state.SeenBy(MockRole.Candidate)).Events);
     }
 
     private async Task<string[]> WhoCan(Func<Database, Task<Round>> arrive, MockEventKind kind, string text) =>
@@ -148,9 +148,9 @@ public abstract class RuleTests(Database database)
 
         async Task<bool> Can(MockRole role)
         {
-            var round = await arrive(database);
-            await round.Clock(past);
-            return await round.AddEvent(role, kind, text) == MockOutcome.Succeeded;
+            var state = await arrive(database);
+            await state.Clock(past);
+            return await state.AddEvent(role, kind, text) == MockOutcome.Succeeded;
         }
     }
 }

@@ -1,6 +1,6 @@
 using Interview.Data.Mocks;
 using Interview.Data.Tests.Databases;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 
 namespace Interview.Data.Tests.Mocks;
 
@@ -11,9 +11,9 @@ public abstract class SeatTests(Database database)
     [Fact]
     public async Task Who_practices_alone_is_the_candidate_and_has_nobody_to_invite()
     {
-        var round = await Round.Alone(database);
+        var state = await Round.Alone(database);
 
-        var seen = await round.SeenBy(MockRole.Candidate);
+        var seen = await state.SeenBy(MockRole.Candidate);
 
         Assert.Equal(MockRole.Candidate, seen.Role);
         Assert.True(seen.IsAlone);
@@ -87,22 +87,22 @@ public abstract class SeatTests(Database database)
     [Fact]
     public async Task An_interview_is_there_for_its_two_people_only()
     {
-        var round = await Round.WithPartner(database);
+        var state = await Round.WithPartner(database);
         var stranger = await Visitor();
 
-        Assert.Null(await Sessions.Find(stranger, round.Id, Learner.Cancel));
-        Assert.Null(await Sessions.Find(null, round.Id, Learner.Cancel));
+        Assert.Null(await Sessions.Find(stranger, state.Id, Learner.Cancel));
+        Assert.Null(await Sessions.Find(null, state.Id, Learner.Cancel));
         Assert.Empty(await database.MockSummaries.ListForUser(stranger, Learner.Cancel));
         Assert.Equal(MockOutcome.NotFound, await Sessions.Add(
-            stranger, round.Id, _ => [new NewMockEvent(MockRole.Interviewer, MockEventKind.Started)], Learner.Cancel));
+            stranger, state.Id, _ => [new NewMockEvent(MockRole.Interviewer, MockEventKind.Started)], Learner.Cancel));
         Assert.Equal(
             new(MockOutcome.NotFound),
-            await database.MockDocuments.Write(stranger, round.Id, MockDocument.Notes, "Mine", null, Learner.Cancel));
-        Assert.Equal(new(MockOutcome.NotFound), await Sessions.Swap(stranger, round.Id, "chat", Learner.Cancel));
+            await database.MockDocuments.Write(stranger, state.Id, MockDocument.Notes, "Mine", null, Learner.Cancel));
+        Assert.Equal(new(MockOutcome.NotFound), await Sessions.Swap(stranger, state.Id, "chat", Learner.Cancel));
         Assert.Equal(
-            round.Id, Assert.Single(await database.MockSummaries.ListForUser(round.Candidate, Learner.Cancel)).Id);
+            state.Id, Assert.Single(await database.MockSummaries.ListForUser(state.Candidate, Learner.Cancel)).Id);
         Assert.Equal(
-            round.Id, Assert.Single(await database.MockSummaries.ListForUser(round.Interviewer, Learner.Cancel)).Id);
+            state.Id, Assert.Single(await database.MockSummaries.ListForUser(state.Interviewer, Learner.Cancel)).Id);
     }
 
     private Task<Guid> Visitor() => database.Visitors.Create(Learner.Cancel);

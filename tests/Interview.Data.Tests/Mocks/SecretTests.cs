@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Interview.Data.Mocks;
 using Interview.Data.Tests.Databases;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 
 namespace Interview.Data.Tests.Mocks;
 
@@ -14,31 +14,31 @@ public abstract class SecretTests(Database database)
     [Fact]
     public async Task What_the_partner_marks_is_told_at_the_end()
     {
-        var round = await Interviewed();
+        var state = await Interviewed();
         Assert.DoesNotContain(await Marks(MockRole.Candidate), mark => mark.By == MockRole.Interviewer);
         Assert.Equal(Mark, Assert.Single(await Marks(MockRole.Interviewer)).Text);
-        Assert.Empty(await database.MockSummaries.ListGrades(round.Candidate, Learner.Cancel));
+        Assert.Empty(await database.MockSummaries.ListGrades(state.Candidate, Learner.Cancel));
 
-        await round.Clock(MockEventKind.Ended);
+        await state.Clock(MockEventKind.Ended);
 
         Assert.Equal(Mark, Assert.Single(await Marks(MockRole.Candidate)).Text);
-        Assert.Single(await database.MockSummaries.ListGrades(round.Candidate, Learner.Cancel));
+        Assert.Single(await database.MockSummaries.ListGrades(state.Candidate, Learner.Cancel));
 
         async Task<IEnumerable<MockEvent>> Marks(MockRole role) =>
-            (await round.SeenBy(role)).Events.Where(other => other.Kind == MockEventKind.Marked);
+            (await state.SeenBy(role)).Events.Where(other => other.Kind == MockEventKind.Marked);
     }
 
     [Fact]
     public async Task The_private_paper_is_the_interviewers_for_good()
     {
-        var round = await Interviewed();
-        Assert.Equal(Thought, (await round.PapersOf(MockRole.Interviewer))[MockDocument.Private].Text);
-        Assert.Empty(await round.PapersOf(MockRole.Candidate));
+        var state = await Interviewed();
+        Assert.Equal(Thought, (await state.PapersOf(MockRole.Interviewer))[MockDocument.Private].Text);
+        Assert.Empty(await state.PapersOf(MockRole.Candidate));
 
-        await round.Clock(MockEventKind.Ended);
+        await state.Clock(MockEventKind.Ended);
 
-        Assert.Empty(await round.PapersOf(MockRole.Candidate));
-        var (_, key) = await database.MockShareLinks.Share(round.Candidate, round.Id, isShared: true, Learner.Cancel);
+        Assert.Empty(await state.PapersOf(MockRole.Candidate));
+        var (_, key) = await database.MockShareLinks.Share(state.Candidate, state.Id, isShared: true, Learner.Cancel);
         var shared = await database.MockShareLinks.FindShared(key!, Learner.Cancel);
         Assert.Empty(await database.MockDocuments.Load(shared!, cancel: Learner.Cancel));
     }
@@ -46,12 +46,12 @@ public abstract class SecretTests(Database database)
     [Fact]
     public async Task Candidates_who_download_their_data_learn_no_more_than_the_room_tells()
     {
-        var round = await Interviewed();
-        Assert.DoesNotContain(Mark, await Download(round.Candidate), StringComparison.Ordinal);
+        var state = await Interviewed();
+        Assert.DoesNotContain(Mark, await Download(state.Candidate), StringComparison.Ordinal);
 
-        await round.Clock(MockEventKind.Ended);
+        await state.Clock(MockEventKind.Ended);
 
-        var told = await Download(round.Candidate);
+        var told = await Download(state.Candidate);
         Assert.Contains(Mark, told, StringComparison.Ordinal);
         Assert.DoesNotContain(Thought, told, StringComparison.Ordinal);
     }
@@ -59,11 +59,11 @@ public abstract class SecretTests(Database database)
     /// <summary>Creates a running interview with a grade and a private note.</summary>
     private async Task<Round> Interviewed()
     {
-        var round = await Round.WithPartner(database);
-        await round.Clock(MockEventKind.Started);
-        Assert.Equal(MockOutcome.Succeeded, await round.AddEvent(MockRole.Interviewer, MockEventKind.Marked, Mark));
-        Assert.NotNull((await round.Write(MockRole.Interviewer, MockDocument.Private, Thought)).Value);
-        return round;
+        var state = await Round.WithPartner(database);
+        await state.Clock(MockEventKind.Started);
+        Assert.Equal(MockOutcome.Succeeded, await state.AddEvent(MockRole.Interviewer, MockEventKind.Marked, Mark));
+        Assert.NotNull((await state.Write(MockRole.Interviewer, MockDocument.Private, Thought)).Value);
+        return state;
     }
 
     private async Task<string> Download(Guid learner)

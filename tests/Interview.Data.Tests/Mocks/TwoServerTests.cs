@@ -1,7 +1,7 @@
 using Interview.Data.Live;
 using Interview.Data.Mocks;
 using Interview.Data.Tests.Databases;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
@@ -14,22 +14,22 @@ public sealed class TwoServerTests(PostgreSqlDatabase database) : IClassFixture<
     [Fact]
     public async Task Each_server_hears_what_changes_on_the_other()
     {
-        var round = await Round.WithPartner(database);
+        var state = await Round.WithPartner(database);
         await using var first = await database.Start();
         await using var second = await database.Start();
         await Listen(first);
         await Listen(second);
 
-        await AssertNotified(follower: first, writer: second, round, "A cache");
-        await AssertNotified(follower: second, writer: first, round, "A cache and a queue");
+        await AssertNotified(follower: first, writer: second, state, "A cache");
+        await AssertNotified(follower: second, writer: first, state, "A cache and a queue");
     }
 
-    private static Task AssertNotified(ServiceProvider follower, ServiceProvider writer, Round round, string notes) =>
+    private static Task AssertNotified(ServiceProvider follower, ServiceProvider writer, Round state, string notes) =>
         Follower.AssertNotified(
             follower.GetRequiredService<MockSessions>(),
-            round,
+            state,
             () => writer.GetRequiredService<MockDocuments>().Write(
-                round.Candidate, round.Id, MockDocument.Notes, notes, basedOn: null, Learner.Cancel));
+                state.Candidate, state.Id, MockDocument.Notes, notes, basedOn: null, Learner.Cancel));
 
     private static Task Listen(ServiceProvider server) =>
         server.GetServices<IHostedService>().OfType<PostgreSqlChangeListener>().Single().StartAsync(Learner.Cancel);

@@ -7,7 +7,7 @@ using Interview.Data.Tests.Formats;
 using Interview.Data.Tests.Mocks;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Tests.Teams;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;

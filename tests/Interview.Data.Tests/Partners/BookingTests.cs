@@ -1,6 +1,6 @@
 using Interview.Data.Partners;
 using Interview.Data.Tests.Databases;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Microsoft.Extensions.DependencyInjection;
 using static Interview.Data.Tests.Partners.Club;
 
@@ -230,7 +230,7 @@ public abstract class BookingTests(Database database)
     }
 
     [Fact]
-    public async Task Two_nodes_never_give_one_person_two_rounds_at_once()
+    public async Task Two_nodes_never_give_one_person_two_mocks_at_once()
     {
         await using var club = await Open(database);
         await using var second = await Node(database, PartnerScope.Everyone);
@@ -242,7 +242,7 @@ public abstract class BookingTests(Database database)
             people.Add(await club.Seeker("Sam", people.Count < 9 ? [Evening] : []));
         }
 
-        for (var round = 0; round < 3; round++)
+        for (var session = 0; session < 3; session++)
         {
             await Task.WhenAll([
                 .. makers.Select(maker => Task.Run(() => maker.Match(Cancel), Cancel)),

@@ -2,7 +2,7 @@ using Interview.Data.Accounts;
 using Interview.Data.Mocks;
 using Interview.Data.Partners;
 using Interview.Data.Tests.Databases;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Partners;
@@ -50,7 +50,7 @@ internal sealed class Club : IAsyncDisposable
     {
         await using var node = await Node(database, PartnerScope.Everyone);
         var match = new QuickMatch(node);
-        await match.PlayRound(user, await match.Account());
+        await match.PlaySession(user, await match.Account());
     }
 
     public T GetService<T>()
@@ -127,19 +127,20 @@ internal sealed class Club : IAsyncDisposable
         return (ana, ben, await Book(ana, ben));
     }
 
-    /// <summary>Joins both users to the room and starts the current round.</summary>
+    /// <summary>Joins both users to the room and starts the current session.</summary>
     public async Task<Guid> Start(Guid interviewer, Guid candidate, Guid match)
     {
         await Rooms.Enter(candidate, match, Cancel);
-        var round = (await Rooms.Enter(interviewer, match, Cancel))!.Value;
-        Assert.Equal(MockOutcome.Succeeded, await AddEvent(interviewer, round, MockEventKind.Started));
-        return round;
+        var session = (await Rooms.Enter(interviewer, match, Cancel))!.Value;
+        Assert.Equal(MockOutcome.Succeeded, await AddEvent(interviewer, session, MockEventKind.Started));
+        return session;
     }
 
-    public Task<MockOutcome> AddEvent(Guid interviewer, Guid round, MockEventKind kind) =>
-        GetService<MockSessions>().Add(interviewer, round, _ => [new(MockRole.Interviewer, kind)], Cancel);
+    public Task<MockOutcome> AddEvent(Guid interviewer, Guid session, MockEventKind kind) =>
+        GetService<MockSessions>().Add(interviewer, session, _ => [new(MockRole.Interviewer, kind)], Cancel);
 
-    public Task<MockSession?> Round(Guid user, Guid round) => GetService<MockSessions>().Find(user, round, Cancel);
+    public Task<MockSession?> Session(Guid user, Guid session) =>
+        GetService<MockSessions>().Find(user, session, Cancel);
 
     public ValueTask DisposeAsync() => _services.DisposeAsync();
 }

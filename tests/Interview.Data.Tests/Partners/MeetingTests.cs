@@ -1,7 +1,7 @@
 using Interview.Data.Mocks;
 using Interview.Data.Partners;
 using Interview.Data.Tests.Databases;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using static Interview.Data.Tests.Partners.Club;
 
 namespace Interview.Data.Tests.Partners;
@@ -17,7 +17,7 @@ public abstract class MeetingTests(Database database)
     [InlineData(-10, 45)]
     [InlineData(10, 40)]
     [InlineData(25, 30)]
-    public async Task The_room_opens_ten_minutes_early_and_both_rounds_shrink_for_a_latecomer(int late, int minutes)
+    public async Task The_room_opens_ten_minutes_early_and_both_mocks_shrink_for_a_latecomer(int late, int minutes)
     {
         await using var club = await Open(database);
         var (ana, ben, match) = await club.Pair();
@@ -33,7 +33,8 @@ public abstract class MeetingTests(Database database)
         var second = await club.Start(ben, ana, match);
 
         Assert.Equal(
-            (minutes, minutes), ((await club.Round(ben, first))!.Minutes, (await club.Round(ben, second))!.Minutes));
+            (minutes, minutes),
+            ((await club.Session(ben, first))!.Minutes, (await club.Session(ben, second))!.Minutes));
     }
 
     [Fact]
@@ -44,13 +45,13 @@ public abstract class MeetingTests(Database database)
         club.AdvanceTo(Evening, minutes: -10);
         await club.Rooms.Enter(ben, match, Cancel);
         club.AdvanceTo(Evening);
-        var round = (await club.Rooms.Enter(ana, match, Cancel))!.Value;
+        var session = (await club.Rooms.Enter(ana, match, Cancel))!.Value;
         club.AdvanceTo(Evening, minutes: 5);
 
         await club.Rooms.Leave(ana, match, Cancel);
 
         Assert.Null(await club.Rooms.Enter(ben, match, Cancel));
-        Assert.Null(await club.Round(ana, round));
+        Assert.Null(await club.Session(ana, session));
         Assert.Equal(((1, 1), (0, 1)), ((await club.Home(ana)).Record, (await club.Home(ben)).Record));
         Assert.True(await club.View(ben, match) is { State: MatchState.Missed, OwnMock: not null });
     }
@@ -61,8 +62,8 @@ public abstract class MeetingTests(Database database)
         await using var club = await Open(database);
         var (ana, ben, match) = await club.Pair();
         club.AdvanceTo(Evening);
-        var round = await club.Start(ana, ben, match);
-        await club.GetService<MockDocuments>().Write(ben, round, MockDocument.Board, "boxes", basedOn: null, Cancel);
+        var session = await club.Start(ana, ben, match);
+        await club.GetService<MockDocuments>().Write(ben, session, MockDocument.Board, "boxes", basedOn: null, Cancel);
 
         Assert.True((await Pulse(2, ben)).IsPaused);
         Assert.False((await Pulse(4, ana, ben)).IsPaused);
@@ -74,7 +75,7 @@ public abstract class MeetingTests(Database database)
         Assert.Equal(TimeSpan.FromMinutes(4), MockTimes.Compute(alone, database.Clock.Now).Total);
         Assert.Equal(
             "boxes", (await club.GetService<MockDocuments>().Load(alone, cancel: Cancel))[MockDocument.Board].Text);
-        Assert.Null(await club.Round(ana, round));
+        Assert.Null(await club.Session(ana, session));
         Assert.Equal((1, 1), (await club.Home(ana)).Record);
 
         async Task<MockSession> Pulse(int minute, params Guid[] people)
@@ -85,7 +86,7 @@ public abstract class MeetingTests(Database database)
                 await club.Rooms.RecordHeartbeat(person, match, Cancel);
             }
 
-            return (await club.Round(ben, round))!;
+            return (await club.Session(ben, session))!;
         }
     }
 
@@ -112,9 +113,9 @@ public abstract class MeetingTests(Database database)
         var (ana, ben, match) = await club.Pair();
         var feedback = club.GetService<MatchFeedback>();
         club.AdvanceTo(Evening);
-        var round = await club.Start(ana, ben, match);
+        var session = await club.Start(ana, ben, match);
         Assert.Equal(MatchOutcome.FeedbackNotDue, await feedback.Send(ana, match, Feedback, Cancel));
-        await club.AddEvent(ana, round, MockEventKind.Ended);
+        await club.AddEvent(ana, session, MockEventKind.Ended);
         Assert.Equal(
             MatchOutcome.NeedsTwoStrengths,
             await feedback.Send(ana, match, Feedback with { Strengths = ["One"] }, Cancel));

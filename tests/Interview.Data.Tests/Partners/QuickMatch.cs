@@ -1,7 +1,7 @@
 using Interview.Data.Accounts;
 using Interview.Data.Mocks;
 using Interview.Data.Partners;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Partners;
@@ -14,8 +14,8 @@ internal sealed class QuickMatch(IServiceProvider services)
     public async Task<Guid> Account() =>
         (await GetService<UserActs>().Add($"{Guid.NewGuid():n}@example.org", by: null, Cancel))!.Value;
 
-    /// <summary>Plays a full round, without submitting the interviewer's feedback.</summary>
-    public async Task<Guid> PlayRound(Guid interviewer, Guid candidate)
+    /// <summary>Plays a full session, without submitting the interviewer's feedback.</summary>
+    public async Task<Guid> PlaySession(Guid interviewer, Guid candidate)
     {
         var profile = new PartnerProfile("Sam", InterviewLevel.Senior) { IsAdult = true };
         Assert.Null(
@@ -30,10 +30,10 @@ internal sealed class QuickMatch(IServiceProvider services)
             MatchOutcome.Succeeded,
             await GetService<Matches>().Accept(candidate, match, ["url-shortener"], cancel: Cancel));
         await GetService<MatchRooms>().Enter(candidate, match, Cancel);
-        var round = (await GetService<MatchRooms>().Enter(interviewer, match, Cancel))!.Value;
+        var session = (await GetService<MatchRooms>().Enter(interviewer, match, Cancel))!.Value;
         Assert.Equal(MockOutcome.Succeeded, await GetService<MockSessions>().Add(
             interviewer,
-            round,
+            session,
             _ => [new(MockRole.Interviewer, MockEventKind.Started), new(MockRole.Interviewer, MockEventKind.Ended)],
             Cancel));
         await GetService<MatchUpkeep>().Advance(Cancel);

@@ -8,7 +8,7 @@ using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Tests.Teams;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using static Interview.Data.Tests.Partners.Club;
 
 namespace Interview.Data.Tests.Partners;
@@ -52,13 +52,13 @@ public abstract class SafetyTests(Database database)
         var (ana, _, match) = await club.Pair();
         var eve = await club.Member("Eve");
         club.AdvanceTo(Evening);
-        var round = (await club.Round(ana, (await club.Rooms.Enter(ana, match, Cancel))!.Value))!;
+        var session = (await club.Session(ana, (await club.Rooms.Enter(ana, match, Cancel))!.Value))!;
 
         await club.Rooms.Leave(eve, match, Cancel);
 
         Assert.Null(await club.Matches.Find(eve, match, Cancel));
         Assert.Null(await club.Rooms.Enter(eve, match, Cancel));
-        Assert.Null(await club.GetService<MockInvitations>().Join(eve, round.InviteKey!, Cancel));
+        Assert.Null(await club.GetService<MockInvitations>().Join(eve, session.InviteKey!, Cancel));
         Assert.Equal(
             MatchOutcome.NotFound,
             await club.GetService<PartnerReports>().Send(eve, match, ReportReason.Rude, "", Cancel));
@@ -181,7 +181,7 @@ public abstract class SafetyTests(Database database)
     }
 
     [Fact]
-    public async Task A_report_ends_the_round_looks_like_leaving_and_two_pause_the_account_until_they_are_read()
+    public async Task A_report_ends_the_mock_looks_like_leaving_and_two_pause_the_account_until_they_are_read()
     {
         await using var club = await Open(database);
         var (reports, hal) = (club.GetService<PartnerReports>(), await club.Member("Hal"));
@@ -210,11 +210,11 @@ public abstract class SafetyTests(Database database)
         {
             var match = await club.Book(hal, reporter, start);
             club.AdvanceTo(start);
-            var round = await club.Start(hal, reporter, match);
+            var session = await club.Start(hal, reporter, match);
             Assert.Equal(
                 MatchOutcome.Succeeded,
                 await reports.Send(reporter, match, ReportReason.Soliciting, "Sold a course", Cancel));
-            Assert.Null(await club.Round(hal, round));
+            Assert.Null(await club.Session(hal, session));
             return match;
         }
     }
@@ -241,7 +241,7 @@ public abstract class SafetyTests(Database database)
     {
         await using var club = await Open(database);
         var (ana, ben, match) = await club.Pair();
-        await HoldFirstRound(club, ana, ben, match);
+        await HoldFirstSession(club, ana, ben, match);
         Assert.Equal(MatchOutcome.Succeeded, await club.GetService<MatchFeedback>().Send(ana, match, Feedback, Cancel));
 
         await database.Data.Delete(ana, Cancel);
@@ -259,7 +259,7 @@ public abstract class SafetyTests(Database database)
     {
         await using var club = await Open(database);
         var (ana, ben, match) = await club.Pair();
-        await HoldFirstRound(club, ana, ben, match);
+        await HoldFirstSession(club, ana, ben, match);
 
         MatchOutcome[] outcomes = isSentBeforeReport ? [await Send(), await Report()] : [await Report(), await Send()];
         Assert.Equal([MatchOutcome.Succeeded, MatchOutcome.Succeeded], outcomes);
@@ -274,7 +274,7 @@ public abstract class SafetyTests(Database database)
             club.GetService<PartnerReports>().Send(ben, match, ReportReason.Soliciting, "", Cancel);
     }
 
-    private static async Task HoldFirstRound(Club club, Guid interviewer, Guid candidate, Guid match)
+    private static async Task HoldFirstSession(Club club, Guid interviewer, Guid candidate, Guid match)
     {
         club.AdvanceTo(Evening);
         await club.AddEvent(interviewer, await club.Start(interviewer, candidate, match), MockEventKind.Ended);

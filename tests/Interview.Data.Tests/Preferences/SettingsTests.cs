@@ -1,6 +1,6 @@
 using Interview.Data.Preferences;
 using Interview.Data.Tests.Databases;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Tests.Preferences;

@@ -4,7 +4,7 @@ using Interview.Data.Teams.Lines;
 using Interview.Data.Tests.Accounts;
 using Interview.Data.Tests.Mocks;
 using Interview.Data.Tests.Teams;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;

@@ -5,7 +5,7 @@ using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Formats;
 using Interview.Data.Tests.Mocks;
 using Interview.Data.Tests.Teams;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Tests.Startup;

@@ -9,7 +9,7 @@ using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Formats;
 using Interview.Data.Tests.Mocks;
 using Interview.Data.Tests.Teams;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;

@@ -8,7 +8,7 @@ using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Partners;
 using Interview.Data.Tests.Teams;
 using Interview.Data.Tests.Teams.Lines;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 
 namespace Interview.Data.Tests.Writing;
 

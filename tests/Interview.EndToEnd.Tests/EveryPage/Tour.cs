@@ -18,7 +18,7 @@ using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Visitors;
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Pages;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Questions;
 using Interview.Questions.Kinds.Open;
 using Interview.Web.Shared.Controls;
@@ -180,7 +180,7 @@ internal sealed partial class Tour(IServiceProvider services)
         var exercise = GetService<QuestionBank>().Exercises[0];
         var coding = await mocks.Create(_owner, exercise.Id, InterviewLevel.Senior, 30, partner: null, Cancel);
         await Note(coding, MockEventKind.Started);
-        Assert.Null(await GetService<CodingRounds>().Submit(_owner, coding, exercise.Mistakes[0].Code, Cancel));
+        Assert.Null(await GetService<CodingMocks>().Submit(_owner, coding, exercise.Mistakes[0].Code, Cancel));
         _samples["/mock/sessions/{}"] = [$"/mock/sessions/{running}", $"/mock/sessions/{coding}"];
         _samples["/mock/sessions/{}/run"] = [$"/mock/sessions/{over}/run"];
         _samples["/mock/sessions/{}/report"] = [$"/mock/sessions/{over}/report", $"/mock/sessions/{coding}/report"];
@@ -188,7 +188,8 @@ internal sealed partial class Tour(IServiceProvider services)
 
     private async Task MeetPartner()
     {
-        var match = await new QuickMatch(services).PlayRound(interviewer: _owner, candidate: await Register("Partner"));
+        var match = await new QuickMatch(services)
+            .PlaySession(interviewer: _owner, candidate: await Register("Partner"));
         _samples["/partners/{}"] = [$"/partners/{match}"];
     }
 

@@ -6,7 +6,7 @@ using Interview.EndToEnd.Tests.Accounts;
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Browser;
 using Interview.EndToEnd.Tests.Pages;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Practice.Planning;
 using Microsoft.Playwright;
 

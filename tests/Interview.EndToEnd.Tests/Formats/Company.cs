@@ -24,7 +24,7 @@ using Interview.Data.Teams.Webhooks;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Visitors;
 using Interview.EndToEnd.Tests.App;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Questions;
 using Interview.Questions.Kinds.Open;
 using Microsoft.AspNetCore.Identity;

@@ -90,7 +90,7 @@ public sealed class DataFormatTests(Chromium chromium, ProviderTests.ConnectedAp
         await new Company(services).UseAll();
         var partners = new QuickMatch(services);
         var learner = await partners.Account();
-        await partners.PlayRound(learner, await partners.Account());
+        await partners.PlaySession(learner, await partners.Account());
         await services.GetRequiredService<ChosenModels>().Connect(learner, new("https://ai.example/v1"), "a-key");
         await services.GetRequiredService<SiteStates>()
             .Report(Guid.NewGuid(), "node-1:8080", "{}", TestContext.Current.CancellationToken);

@@ -3,7 +3,7 @@ using Interview.EndToEnd.Tests.Browser;
 
 namespace Interview.EndToEnd.Tests.Mocks;
 
-/// <summary>Tests the candidate's side of a round with a partner.</summary>
+/// <summary>Tests the candidate's side of a session with a partner.</summary>
 public sealed class CandidateRoomTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
 {
     [Fact]

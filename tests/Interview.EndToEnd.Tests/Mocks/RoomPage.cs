@@ -25,7 +25,7 @@ internal sealed class RoomPage(IPage page)
 
     public ILocator Board => page.Locator("white-board .sheet");
 
-    /// <summary>Opens a room. An interviewer waits for a guest, and a candidate's round starts right away.</summary>
+    /// <summary>Opens a room. An interviewer waits for a guest, and a candidate's session starts right away.</summary>
     public static async Task<RoomPage> Enter(
         IPage page, string who = "A partner interviews me", string setupUrl = SetupUrl)
     {
@@ -42,7 +42,7 @@ internal sealed class RoomPage(IPage page)
         return room;
     }
 
-    /// <summary>Starts a round as the candidate.</summary>
+    /// <summary>Starts a session as the candidate.</summary>
     public async Task<HttpPartner> MeetInterviewer(string setupUrl = SetupUrl)
     {
         await Open(setupUrl, "Start");

@@ -3,7 +3,7 @@ using Microsoft.Playwright;
 
 namespace Interview.EndToEnd.Tests.Mocks;
 
-/// <summary>A solo round on the URL shortener.</summary>
+/// <summary>A solo mock on the URL shortener.</summary>
 internal sealed class SoloPage(IPage page)
 {
     public const string SetupUrl = "/mock/url-shortener";

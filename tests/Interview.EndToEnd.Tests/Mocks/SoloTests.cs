@@ -11,7 +11,7 @@ public sealed class SoloTests(Chromium chromium, AppProcess app) : BrowserTest(c
 
     [Fact]
     [Trait("Category", "CI")]
-    public async Task A_round_takes_no_mouse_and_has_no_finding_on_any_screen()
+    public async Task A_mock_takes_no_mouse_and_has_no_finding_on_any_screen()
     {
         await Page.GotoAsync(SoloPage.SetupUrl);
         await CheckAndPress("Start");

@@ -105,7 +105,7 @@ public sealed class EstimateCalculatorTests
     [Fact]
     public void Every_shipped_estimate_takes_a_number_a_formula_and_its_own_unit()
     {
-        var numbers = PlayedRound.Bank.Mocks.SelectMany(mock => PlayedRound.Bank.Scripts.GetScript(mock).Numbers);
+        var numbers = PlayedMock.Bank.Mocks.SelectMany(mock => PlayedMock.Bank.Scripts.GetScript(mock).Numbers);
 
         Assert.NotEmpty(numbers);
         Assert.All(numbers, number => Assert.All(

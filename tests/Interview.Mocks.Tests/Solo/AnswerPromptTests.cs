@@ -41,7 +41,7 @@ public sealed class AnswerPromptTests
     [InlineData("a ")]
     [InlineData("限")]
     public void The_longest_answers_and_a_large_board_stay_within_2000_words(string word) =>
-        Assert.All(PlayedRound.Bank.Mocks, mock =>
+        Assert.All(PlayedMock.Bank.Mocks, mock =>
         {
             var text = string.Concat(Enumerable.Repeat(word, StepHandler.MaxTextLength / word.Length));
             var played = new PlayedSolo(mock.Slug).SkipTo("walkthrough-1");

@@ -13,10 +13,10 @@ public sealed class ClosestFixTests
     public void Every_question_with_a_drill_whose_fixes_run_can_run_what_was_said()
     {
         var counts =
-            from mock in PlayedRound.Bank.Mocks
-            let round = new PlayedRound(mock.Slug).Round
+            from mock in PlayedMock.Bank.Mocks
+            let session = new PlayedMock(mock.Slug).MockState
             from kind in new[] { StepKind.Point, StepKind.Dive }
-            select Enumerable.Range(0, 10).Count(index => LinkedDrill.Find(round, new(kind, index)) is not null);
+            select Enumerable.Range(0, 10).Count(index => LinkedDrill.Find(session, new(kind, index)) is not null);
 
         Assert.Equal(56, counts.Sum());
     }

@@ -1,4 +1,4 @@
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Mocks.Solo;
 using Interview.Mocks.Verdicts;
 
@@ -62,9 +62,9 @@ public sealed class DefendTests
         _played.Press(StepAction.Next);
         var check = _played.CreateCommand(StepAction.Next);
 
-        _played.Stored.Add(isInTime ? [SoloRound.ToMockEvent(Reply)] : []);
+        _played.Stored.Add(isInTime ? [SoloMock.ToMockEvent(Reply)] : []);
         Assert.Null(_played.Send(check));
-        _played.Stored.Add([SoloRound.ToMockEvent(Reply)]);
+        _played.Stored.Add([SoloMock.ToMockEvent(Reply)]);
 
         Assert.Equal(followUp, Spoken.FollowUp!.Ask);
     }
@@ -107,7 +107,7 @@ public sealed class DefendTests
         _played.Finish(isRight: false);
         Assert.Equal(
             ["Redo", "resilience/graceful-degradation", "transactions/two-phase-commit", "transactions/saga"],
-            _played.Result.Next.Select(task => task.Kind == RoundNextStepKind.Redo ? "Redo" : task.Subject));
+            _played.Result.Next.Select(task => task.Kind == MockNextStepKind.Redo ? "Redo" : task.Subject));
 
         _played.Stored.Add(_played.Solo.StartRedo(isFromToday: true));
         Assert.Equal(["point-3", "dive-2", "api-1"], _played.Solo.ActiveSteps.Select(state => state.Step.Id));
@@ -121,10 +121,10 @@ public sealed class DefendTests
         var first = new PlayedSolo("network-partition");
         first.Finish(isRight: true);
         var seen = first.Stored.Session.Events.Where(entry => entry.Kind == MockEventKind.Answered);
-        var stored = new PlayedRound("network-partition");
+        var stored = new PlayedMock("network-partition");
         stored.Session = stored.Session with
         {
-            OtherRounds = [new OtherRound(null, [.. seen.Select(entry => MockPlace.Read(entry.Text)!)])],
+            OtherSessions = [new OtherSession(null, [.. seen.Select(entry => MockPlace.Read(entry.Text)!)])],
         };
 
         var steps = new PlayedSolo(stored).Solo.Plan.Steps.Select(step => step.Id).ToList();
@@ -138,7 +138,7 @@ public sealed class DefendTests
     [InlineData("rate-limiter")]
     [InlineData("consensus")]
     [InlineData("web-crawler")]
-    public void A_silent_round_with_every_right_choice_has_no_good_account(string mock)
+    public void A_silent_mock_with_every_right_choice_has_no_good_account(string mock)
     {
         var played = new PlayedSolo(mock);
         while (played.Solo.Current is { } state)

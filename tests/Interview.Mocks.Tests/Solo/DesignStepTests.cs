@@ -70,10 +70,10 @@ public sealed class DesignStepTests
     [InlineData("API → Kafka", null)]
     public void A_drill_about_the_cache_marks_a_box_only_if_one_stands_out(string drawing, string? box)
     {
-        var played = new PlayedRound();
+        var played = new PlayedMock();
         played.Draw(drawing);
 
-        Assert.Equal(box, DrillLocation.FindBox(played.Round, drill: 2)?.Name);
+        Assert.Equal(box, DrillLocation.FindBox(played.MockState, drill: 2)?.Name);
     }
 
     private void Run(string drawing)

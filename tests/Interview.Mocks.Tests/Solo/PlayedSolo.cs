@@ -1,31 +1,31 @@
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Mocks.Solo;
 using Interview.Mocks.Verdicts;
 
 namespace Interview.Mocks.Tests.Solo;
 
-/// <summary>A solo round without a web host. Each command sees only what the earlier ones stored.</summary>
+/// <summary>A solo mock without a web host. Each command sees only what the earlier ones stored.</summary>
 internal sealed class PlayedSolo
 {
     public PlayedSolo(string mock = "url-shortener", SoloMode mode = SoloMode.Alone)
-        : this(new PlayedRound(mock), mode)
+        : this(new PlayedMock(mock), mode)
     {
     }
 
-    public PlayedSolo(PlayedRound stored, SoloMode mode = SoloMode.Alone)
+    public PlayedSolo(PlayedMock stored, SoloMode mode = SoloMode.Alone)
     {
         Stored = stored;
         stored.Session = stored.Session with { Events = [] };
-        stored.Add(SoloRound.Start(stored.Round, mode));
+        stored.Add(SoloMock.Start(stored.MockState, mode));
     }
 
-    public PlayedRound Stored { get; }
+    public PlayedMock Stored { get; }
 
-    public SoloRound Solo => SoloRound.Of(Stored.Round)!;
+    public SoloMock Solo => SoloMock.Of(Stored.MockState)!;
 
     public StepState Current => Solo.Current!;
 
-    public RoundResult Result => new ReviewLog(Stored.Session.Events).Result!;
+    public MockResult Result => new ReviewLog(Stored.Session.Events).Result!;
 
     /// <summary>The stored score, with what has to be said beside it.</summary>
     public string Score => FormattableString.Invariant($"{Result.Points} of {Result.OutOf}")
@@ -72,7 +72,7 @@ internal sealed class PlayedSolo
     public void Finish(bool isRight)
     {
         var candidate = new SoloCandidate(isRight);
-        Stored.Write(MockDocument.Board, candidate.Draw(Stored.Round.Mock));
+        Stored.Write(MockDocument.Board, candidate.Draw(Stored.MockState.Mock));
         while (Solo.Current is { } state)
         {
             Assert.Null(Send(candidate.Decide(state)));

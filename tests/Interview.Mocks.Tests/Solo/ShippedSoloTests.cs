@@ -7,31 +7,31 @@ namespace Interview.Mocks.Tests.Solo;
 
 public sealed class ShippedSoloTests
 {
-    public static TheoryData<string> Slugs => [.. PlayedRound.Bank.Mocks.Select(mock => mock.Slug)];
+    public static TheoryData<string> Slugs => [.. PlayedMock.Bank.Mocks.Select(mock => mock.Slug)];
 
     [Theory, MemberData(nameof(Slugs))]
     public void Right_answers_earn_the_total_from_the_start_and_wrong_or_skipped_ones_nothing(string slug) =>
         Assert.All(Enum.GetValues<SoloMode>(), mode =>
         {
-            PlayedSolo[] rounds = [new(slug, mode), new(slug, mode), new(slug, mode)];
-            var total = CountFirstTries(rounds[0].Stored.Round.Mock, mode);
+            PlayedSolo[] sessions = [new(slug, mode), new(slug, mode), new(slug, mode)];
+            var total = CountFirstTries(sessions[0].Stored.MockState.Mock, mode);
             Assert.NotEqual(0, total);
-            Assert.Equal(total, rounds[0].Solo.Score.Total);
+            Assert.Equal(total, sessions[0].Solo.Score.Total);
 
-            rounds[0].Finish(isRight: true);
-            rounds[1].Finish(isRight: false);
-            rounds[2].SkipTo(step: null);
+            sessions[0].Finish(isRight: true);
+            sessions[1].Finish(isRight: false);
+            sessions[2].SkipTo(step: null);
 
             Assert.Equal(
                 [(total, 0, total), (0, total, total), (0, total, total)],
-                rounds.Select(played => ((int)played.Result.Points, played.Solo.Score.Missed, played.Result.OutOf)));
-            Assert.Equal([true, false, true], rounds.Select(played => played.Result.Next.IsEmpty));
+                sessions.Select(played => ((int)played.Result.Points, played.Solo.Score.Missed, played.Result.OutOf)));
+            Assert.Equal([true, false, true], sessions.Select(played => played.Result.Next.IsEmpty));
         });
 
     [Fact]
     public void Every_design_has_estimates_with_their_facts_a_label_and_a_working() => Repository.AssertNone(
-        from mock in PlayedRound.Bank.Mocks
-        let script = PlayedRound.Bank.Scripts.GetScript(mock)
+        from mock in PlayedMock.Bank.Mocks
+        let script = PlayedMock.Bank.Scripts.GetScript(mock)
         where mock.IsDesign
         where script.Given.IsEmpty
             || script.Numbers.IsEmpty
@@ -39,19 +39,19 @@ public sealed class ShippedSoloTests
         select mock.Slug);
 
     [Fact]
-    public void Every_brief_has_the_whole_script_but_no_drill() => Assert.All(PlayedRound.Bank.Mocks, mock =>
+    public void Every_brief_has_the_whole_script_but_no_drill() => Assert.All(PlayedMock.Bank.Mocks, mock =>
     {
         const string Room = "https://example.com/room";
         var solo = new PlayedSolo(mock.Slug, SoloMode.Assistant).Solo;
-        var round = solo.Round;
+        var state = solo.MockState;
         var questions = new PlayedSolo(mock.Slug).Solo.Account.Questions.Select(entry => entry.Spoken.Question);
         string[] expected =
         [
             mock.Opening.Plain,
             .. mock.Stages.SkipLast(1).Select(stage => $": {stage.Title}\n"),
-            .. round.Script.Intents.Where(intent => intent.IsFact).Select(intent => intent.Says),
+            .. state.Script.Intents.Where(intent => intent.IsFact).Select(intent => intent.Says),
             .. questions.SelectMany(question => question.Checks.Add(question.Ask)),
-            .. round.Script.Flags.Select(flag => flag.Text),
+            .. state.Script.Flags.Select(flag => flag.Text),
         ];
         var drills = mock.Stages[^1].Prompts
             .SelectMany(prompt => new[] { prompt.Question.Trim('"'), prompt.Answer!.Plain, prompt.More!.Plain });
@@ -65,8 +65,8 @@ public sealed class ShippedSoloTests
 
     [Fact]
     public void Every_follow_up_ends_with_sentences_that_the_candidate_could_say() => Repository.AssertNone(
-        from mock in PlayedRound.Bank.Mocks
-        let script = PlayedRound.Bank.Scripts.GetScript(mock)
+        from mock in PlayedMock.Bank.Mocks
+        let script = PlayedMock.Bank.Scripts.GetScript(mock)
         from answer in script.Dives.SelectMany(dive => new[] { dive.EasierAnswer, dive.HarderAnswer })
             .Concat(script.Flags.Select(flag => flag.IsObjection ? null : flag.Open))
         where answer is null || answer.StartsWith("You ", StringComparison.Ordinal)
@@ -88,7 +88,7 @@ public sealed class ShippedSoloTests
 
     private static int CountFirstTries(MockInterview mock, SoloMode mode)
     {
-        var script = PlayedRound.Bank.Scripts.GetScript(mock);
+        var script = PlayedMock.Bank.Scripts.GetScript(mock);
         if (mode == SoloMode.Drills)
         {
             return 2 * script.Drills.Length;

@@ -1,4 +1,4 @@
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Mocks.Solo;
 
 namespace Interview.Mocks.Tests.Solo;
@@ -108,17 +108,17 @@ public sealed class SoloScoreTests
     {
         var played = Retake(minutes: 45).SkipTo("prediction-1");
 
-        // Five seconds on the leader, and replicas that are 12 behind, leave seven clicks. The first round had two.
+        // Five seconds on the leader, and replicas that are 12 behind, leave seven clicks. The first session had two.
         played.Send(played.CreateCommand() with { Options = [new DrillStep(played.Current).Options.IndexOf(answer)] });
 
         Assert.Equal((score, true), (played.Solo.Score.Right, played.Solo.Plan.IsRepeat));
     }
 
     [Fact]
-    public void Looking_at_the_drills_in_another_tab_makes_the_round_a_retake()
+    public void Looking_at_the_drills_in_another_tab_makes_the_mock_a_retake()
     {
         var stored = _played.Stored;
-        stored.Session = stored.Session with { OtherRounds = [new OtherRound(null, [new MockPlace(4, 0)])] };
+        stored.Session = stored.Session with { OtherSessions = [new OtherSession(null, [new MockPlace(4, 0)])] };
 
         _played.Finish(isRight: true);
 
@@ -130,13 +130,13 @@ public sealed class SoloScoreTests
         ["fix-2", "fix-3"],
         Retake(minutes: 25).Solo.Plan.Steps.Where(step => step.Kind == StepKind.Fix).Select(step => step.Id));
 
-    /// <summary>Starts a round after one that showed the first drill, and then deletes the earlier one.</summary>
+    /// <summary>Starts a session after one that showed the first drill, and then deletes the earlier one.</summary>
     private static PlayedSolo Retake(int minutes)
     {
-        var stored = new PlayedRound(minutes: minutes);
-        stored.Session = stored.Session with { OtherRounds = [new OtherRound(null, [new MockPlace(4, 0)])] };
+        var stored = new PlayedMock(minutes: minutes);
+        stored.Session = stored.Session with { OtherSessions = [new OtherSession(null, [new MockPlace(4, 0)])] };
         var played = new PlayedSolo(stored);
-        stored.Session = stored.Session with { OtherRounds = [] };
+        stored.Session = stored.Session with { OtherSessions = [] };
         return played;
     }
 }

@@ -1,4 +1,4 @@
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Mocks.Solo;
 
 namespace Interview.Mocks.Tests.Solo;
@@ -11,7 +11,7 @@ public sealed class StepHandlerTests
     public void Any_command_that_is_sent_twice_is_stored_once()
     {
         var candidate = new SoloCandidate(isRight: false);
-        _played.Stored.Write(MockDocument.Board, candidate.Draw(_played.Stored.Round.Mock));
+        _played.Stored.Write(MockDocument.Board, candidate.Draw(_played.Stored.MockState.Mock));
         while (_played.Solo.Current is { } state)
         {
             Assert.Null(_played.Send(candidate.Decide(state)));
@@ -54,7 +54,7 @@ public sealed class StepHandlerTests
     [InlineData("", "Skipped")]
     public void An_estimate_of_11_TB_is_graded_by_its_text(string text, string verdict)
     {
-        var storage = _played.Stored.Round.Script.Numbers.Single(number => number.Of == "storage");
+        var storage = _played.Stored.MockState.Script.Numbers.Single(number => number.Of == "storage");
 
         Assert.Equal(verdict, $"{GivenEstimate.Read(storage, text).Verdict}");
     }
@@ -94,5 +94,5 @@ public sealed class StepHandlerTests
     [InlineData(InterviewLevel.Mid, 2)]
     [InlineData(InterviewLevel.Senior, 3)]
     public void The_level_decides_the_deep_dives(InterviewLevel level, int dives) => Assert.Equal(
-        dives, new PlayedSolo(new PlayedRound(level: level)).Solo.Plan.Steps.Count(step => step.Kind == StepKind.Dive));
+        dives, new PlayedSolo(new PlayedMock(level: level)).Solo.Plan.Steps.Count(step => step.Kind == StepKind.Dive));
 }

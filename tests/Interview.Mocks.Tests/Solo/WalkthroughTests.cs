@@ -33,11 +33,12 @@ public sealed class WalkthroughTests
 
     [Fact]
     public void Every_mock_has_one_and_it_gives_none_of_its_drills_away() => Repository.AssertNone(
-        from mock in PlayedRound.Bank.Mocks
+        from mock in PlayedMock.Bank.Mocks
         let solo = new PlayedSolo(mock.Slug).Solo
         let checks = new SpokenStep(solo.Steps.Single(state => state.Step.Kind == StepKind.Walkthrough)).Question.Checks
-        let linked = from step in solo.Plan.Steps where step.IsDrill select solo.Round.Script.Drills[step.Index].Point
-        let rubric = mock.Stages[solo.Round.DesignStage].Rubric
+        let linked =
+            from step in solo.Plan.Steps where step.IsDrill select solo.MockState.Script.Drills[step.Index].Point
+        let rubric = mock.Stages[solo.MockState.DesignStage].Rubric
         where checks.Length < 2 || linked.Any(point => point is not null && checks.Contains(rubric[point.Value].Plain))
         select mock.Slug);
 }

@@ -8,7 +8,7 @@ public sealed class FitTests
     [Theory]
     [InlineData(16, 45)]
     [InlineData(30, 25)]
-    public void Two_hours_in_common_are_two_long_rounds_and_one_hour_is_two_short_ones(int day, int minutes)
+    public void Two_hours_in_common_are_two_long_mocks_and_one_hour_is_two_short_ones(int day, int minutes)
     {
         var (ana, ben) = (Senior(1, Hours(day, 12, 14), NewYork), Senior(2, Hours(day, 17, 19), Berlin));
 
@@ -16,7 +16,7 @@ public sealed class FitTests
     }
 
     [Fact]
-    public void One_hour_is_a_long_round_one_way() => Assert.Equal(
+    public void One_hour_is_a_long_mock_one_way() => Assert.Equal(
         new TimeSlot(At(2, 18), 1, 45),
         PartnerFit.FindOffer(Senior(1, Hours(2, 18, 19)) with { WantsToAsk = false }, Senior(2), Monday)!.Slot);
 
@@ -27,9 +27,9 @@ public sealed class FitTests
     [InlineData("answer", "ask", 1)]
     [InlineData("answer", "answer", 0)]
     [InlineData("ask", "ask", 0)]
-    public void Turns_have_to_go_together(string one, string other, int rounds)
+    public void Turns_have_to_go_together(string one, string other, int sessions)
     {
-        Assert.Equal(rounds, PartnerFit.CountRounds(Wanting(1, one), Wanting(2, other)));
+        Assert.Equal(sessions, PartnerFit.CountSessions(Wanting(1, one), Wanting(2, other)));
 
         static Seeker Wanting(int number, string turns) =>
             Senior(number) with { WantsToAsk = turns != "answer", WantsToAnswer = turns != "ask" };
@@ -65,7 +65,7 @@ public sealed class FitTests
     }
 
     [Fact]
-    public void The_nearest_level_comes_first_then_long_rounds_then_the_earliest_time()
+    public void The_nearest_level_comes_first_then_long_mocks_then_the_earliest_time()
     {
         Seeker[] others =
         [

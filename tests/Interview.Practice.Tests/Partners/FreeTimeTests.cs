@@ -27,7 +27,7 @@ public sealed class FreeTimeTests
     [Theory]
     [InlineData("Asia/Kolkata", 12.5, 45)]
     [InlineData("Asia/Kathmandu", 12.5, 25)]
-    public void Rounds_start_on_the_hour_or_half_past(string zone, double start, int minutes)
+    public void Mocks_start_on_the_hour_or_half_past(string zone, double start, int minutes)
     {
         var there = Senior(1, Hours(2, 18, 20), TimeZoneInfo.FindSystemTimeZoneById(zone));
 

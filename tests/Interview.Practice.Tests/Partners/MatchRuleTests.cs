@@ -35,7 +35,7 @@ public sealed class MatchRuleTests
     [InlineData(25, 30)]
     [InlineData(70, 10)]
     [InlineData(71, null)]
-    public void For_someone_who_is_late_the_end_stays_and_both_rounds_get_shorter(int late, int? minutes) =>
+    public void For_someone_who_is_late_the_end_stays_and_both_mocks_get_shorter(int late, int? minutes) =>
         Assert.Equal(minutes, new TimeSlot(Monday, 2, 45).MinutesFrom(Monday.AddMinutes(late)));
 
     [Theory]

@@ -35,7 +35,7 @@ public sealed class PairingTests
     }
 
     [Fact]
-    public void Of_any_thirty_no_one_has_two_rounds_and_no_two_of_a_level_who_fit_are_left_over()
+    public void Of_any_thirty_no_one_has_two_mocks_and_no_two_of_a_level_who_fit_are_left_over()
     {
         for (var seed = 0; seed < 200; seed++)
         {

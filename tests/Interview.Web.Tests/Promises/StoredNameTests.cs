@@ -42,12 +42,12 @@ public sealed class StoredNameTests
 
     private static readonly (string Name, Type Type)[] CamelCased =
     [
-        ("coding attempt", typeof(RoundAttempt)),
+        ("coding attempt", typeof(CodingAttempt)),
         ("critique", typeof(Critique)),
         ("feedback", typeof(PartnerFeedback)),
         ("frozen report", typeof(FrozenReport)),
         ("frozen result", typeof(FrozenResult)),
-        ("mock result", typeof(RoundResult)),
+        ("mock result", typeof(MockResult)),
         ("offline answer", typeof(OfflineAnswer)),
         ("solo plan", typeof(SoloPlan)),
         ("step", typeof(StepEvent)),

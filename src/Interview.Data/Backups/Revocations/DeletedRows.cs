@@ -8,7 +8,7 @@ using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Sets;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Backups.Revocations;

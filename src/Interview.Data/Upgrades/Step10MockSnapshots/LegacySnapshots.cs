@@ -9,7 +9,7 @@ using Interview.Questions.Reading;
 
 namespace Interview.Data.Upgrades;
 
-/// <summary>Reconstructs the content of rounds from data formats 2 and 3, which stored no snapshots.</summary>
+/// <summary>Reconstructs the content of sessions from data formats 2 and 3, which stored no snapshots.</summary>
 /// <remarks>
 /// <c>format-3-outlines.json.gz</c> never changes. For each mock and script of that release, it has the file's hash and
 /// an outline in the same format, reduced to what the conversation, marks, and verdict depend on.
@@ -23,7 +23,7 @@ internal sealed partial class LegacySnapshots(QuestionBank bank, string shippedF
     /// <summary>The snapshot for a mock's slug or an exercise's id, or null if its text is unknown.</summary>
     public string? Find(string id)
     {
-        // A coding round stores the verdict of each attempt, so the current exercise is enough.
+        // A coding mock stores the verdict of each attempt, so the current exercise is enough.
         if (bank.Find(id) is { } exercise)
         {
             return exercise.Source;
@@ -48,7 +48,7 @@ internal sealed partial class LegacySnapshots(QuestionBank bank, string shippedF
             return current ?? released?.Outline;
         }
 
-        // The 30-second answers were added later, and no round shows them.
+        // The 30-second answers were added later, and no session shows them.
         var bytes = Encoding.UTF8.GetBytes(ShortAnswerRegex().Replace(current, ""));
         var isUnchanged = Convert.ToHexStringLower(SHA256.HashData(bytes)) == released.Hash;
         var isOperatorFile = current != BankFile.Read(shippedFolder, path).Text;

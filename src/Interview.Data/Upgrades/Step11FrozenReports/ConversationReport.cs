@@ -1,25 +1,25 @@
 using System.Collections.Immutable;
 using Interview.Data.Upgrades.FrozenReports.Grading;
 using Interview.Mocks.Reports;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Mocks.Verdicts;
 
 namespace Interview.Data.Upgrades.FrozenReports;
 
 /// <summary>Writes the report of a conversation, which either the rules or its participants graded.</summary>
-internal sealed class ConversationReport(OldRound round)
+internal sealed class ConversationReport(OldMock oldMock)
 {
-    private readonly OldReviewLog _log = new(round.Session.Events);
+    private readonly OldReviewLog _log = new(oldMock.Session.Events);
 
     public FrozenReport Write()
     {
-        var isGradedByRules = round.Session.IsAlone
-            && !round.Session.Events.Any(mockEvent => mockEvent.Kind == MockEventKind.Marked);
-        var verdict = isGradedByRules ? RoundVerdict.Load(round, _log) : null;
-        var stages = new StageSections(round, verdict?.Review);
+        var isGradedByRules = oldMock.Session.IsAlone
+            && !oldMock.Session.Events.Any(mockEvent => mockEvent.Kind == MockEventKind.Marked);
+        var verdict = isGradedByRules ? MockVerdict.Load(oldMock, _log) : null;
+        var stages = new StageSections(oldMock, verdict?.Review);
         var (headline, results) = verdict is null ? DescribeGrades(stages) : DescribeVerdict(verdict);
-        var sections = results.Concat(stages.List()).Concat(new TranscriptSections(round).List());
-        return new FrozenReport(round.Mock.Title, headline, [.. sections.Where(section => !section.Lines.IsEmpty)]);
+        var sections = results.Concat(stages.List()).Concat(new TranscriptSections(oldMock).List());
+        return new FrozenReport(oldMock.Mock.Title, headline, [.. sections.Where(section => !section.Lines.IsEmpty)]);
     }
 
     private static FrozenSection CreateSection(string title, IEnumerable<FrozenLine> lines) =>
@@ -36,7 +36,7 @@ internal sealed class ConversationReport(OldRound round)
         return new FrozenLine($"{test.Kind} {outcome}{repeat}", $"{test.Subject}\n{test.Detail}");
     }
 
-    private static IEnumerable<FrozenLine> DescribeHiringDecision(RoundVerdict verdict)
+    private static IEnumerable<FrozenLine> DescribeHiringDecision(MockVerdict verdict)
     {
         if (verdict.Headline.Length == 0)
         {
@@ -56,8 +56,8 @@ internal sealed class ConversationReport(OldRound round)
     private (string Headline, FrozenSection[] Results) DescribeGrades(StageSections stages)
     {
         var report = new MockReport(
-            round.Mock,
-            round.Session,
+            oldMock.Mock,
+            oldMock.Session,
             Taken: default,
             [.. stages.ListGraded()],
             ImmutableDictionary<MockDocument, DocumentText>.Empty);
@@ -70,7 +70,7 @@ internal sealed class ConversationReport(OldRound round)
         return (headline, basis.Length > 0 ? [CreateSection("Summary", [CreateSentence(basis)])] : []);
     }
 
-    private (string Headline, FrozenSection[] Results) DescribeVerdict(RoundVerdict verdict)
+    private (string Headline, FrozenSection[] Results) DescribeVerdict(MockVerdict verdict)
     {
         var review = verdict.Review;
         var headline = review switch
@@ -93,14 +93,14 @@ internal sealed class ConversationReport(OldRound round)
         return (headline, results);
     }
 
-    private IEnumerable<string> ListFindings(RoundVerdict verdict)
+    private IEnumerable<string> ListFindings(MockVerdict verdict)
     {
-        if (round.HasFailedRun)
+        if (oldMock.HasFailedRun)
         {
             yield return "The drawing failed its last run.";
         }
 
-        if (verdict.IsReviewed && !round.IsAssistantLed && verdict.Review.SelfAssessed is { Count: > 0 } points)
+        if (verdict.IsReviewed && !oldMock.IsAssistantLed && verdict.Review.SelfAssessed is { Count: > 0 } points)
         {
             yield return $"Self-assessed: {ReportVerdict.FormatScore(points)} points.";
         }
@@ -110,33 +110,33 @@ internal sealed class ConversationReport(OldRound round)
             yield return overrun;
         }
 
-        if (round.IsLegacy)
+        if (oldMock.IsLegacy)
         {
             yield return "This mock is from an earlier version, which counted points by matching phrases.";
         }
 
-        if (round.IsAssistantLed)
+        if (oldMock.IsAssistantLed)
         {
             yield return "An AI assistant graded the points. Its quotes are unverified: the app didn't see its chat.";
         }
     }
 
-    private FrozenLine DescribeNextStep(RoundNextStep step)
+    private FrozenLine DescribeNextStep(MockNextStep step)
     {
-        var mock = round.Mock;
+        var mock = oldMock.Mock;
         var stage = mock.Stages.FirstOrDefault(stage => StageIds.GetQuestionId(mock, stage) == step.Subject);
-        var subject = stage?.Title ?? round.Current.Bank.FindTopic(step.Subject)?.Title;
+        var subject = stage?.Title ?? oldMock.Current.Bank.FindTopic(step.Subject)?.Title;
         return new FrozenLine(subject ?? "", ToSentence(step.Why));
     }
 
     private FrozenSection DescribeDive(GradedDive dive)
     {
-        var prompt = round.Mock.Stages[round.DiveStage].Prompts[dive.Number];
-        var lines = RoundGrader.ListAnswers(round, dive.Number)
+        var prompt = oldMock.Mock.Stages[oldMock.DiveStage].Prompts[dive.Number];
+        var lines = MockGrader.ListAnswers(oldMock, dive.Number)
             .Select(line => new FrozenLine("Answer", line.Words))
             .ToList();
         var suggested = _log.Model?.Dives.FirstOrDefault(pick => pick.Dive == dive.Number);
-        if (round.IsAssistantLed && suggested?.Proof is { } proof)
+        if (oldMock.IsAssistantLed && suggested?.Proof is { } proof)
         {
             lines.Add(new FrozenLine("Answer", proof.Quote));
         }

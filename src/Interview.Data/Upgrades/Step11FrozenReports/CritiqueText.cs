@@ -1,18 +1,18 @@
 using System.Text.RegularExpressions;
 using Interview.Data.Upgrades.FrozenReports.Grading;
 using Interview.Mocks.Conversation;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 
 namespace Interview.Data.Upgrades.FrozenReports;
 
 /// <summary>Turns a model's review, which was stored in parts, into one text in Markdown.</summary>
 internal static partial class CritiqueText
 {
-    /// <summary>Returns null if the round has no review, or only a reply in one piece.</summary>
-    public static string? Rewrite(Round round)
+    /// <summary>Returns null if the session has no review, or only a reply in one piece.</summary>
+    public static string? Rewrite(MockState state)
     {
         // A critique that was already rewritten has no marks, not even an empty list.
-        if (new OldReviewLog(round.Session.Events).Model is not { Marks: not null } review)
+        if (new OldReviewLog(state.Session.Events).Model is not { Marks: not null } review)
         {
             return null;
         }
@@ -30,7 +30,7 @@ internal static partial class CritiqueText
 
         foreach (var (id, mark) in review.Marks.OrderBy(mark => mark.Key, StringComparer.Ordinal))
         {
-            if (round.Mock.FindPoint(MockPlace.Read(id)) is { } point)
+            if (state.Mock.FindPoint(MockPlace.Read(id)) is { } point)
             {
                 parts.Add($"It heard “{point.Plain}” in “{mark.Quote}”");
             }

@@ -1,30 +1,30 @@
 using Interview.Data.Upgrades.FrozenReports.Grading;
 using Interview.Mocks.Conversation;
 using Interview.Mocks.Reports;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Questions.Mocks;
 
 namespace Interview.Data.Upgrades.FrozenReports;
 
 /// <summary>Writes each stage's time, points, and drills.</summary>
-/// <param name="review">The rules' grades, or null if the participants graded the round.</param>
-internal sealed class StageSections(OldRound round, RoundReview? review)
+/// <param name="review">The rules' grades, or null if the participants graded the session.</param>
+internal sealed class StageSections(OldMock oldMock, MockReview? review)
 {
-    private readonly MockGrades _grades = MockGrades.Of(round.Session.Events);
-    private readonly MockTimes _times = MockTimes.Compute(round.Session, round.Session.Events[^1].At);
+    private readonly MockGrades _grades = MockGrades.Of(oldMock.Session.Events);
+    private readonly MockTimes _times = MockTimes.Compute(oldMock.Session, oldMock.Session.Events[^1].At);
 
-    /// <summary>A model once graded solo rounds, before they had remarks. A partner's leaving adds one.</summary>
+    /// <summary>A model once graded solo mocks, before they had remarks. A partner's leaving adds one.</summary>
     private bool IsGradedByModel =>
-        round.Session.IsAlone && round.Session.Events.All(mockEvent => mockEvent.Kind != MockEventKind.Remarked);
+        oldMock.Session.IsAlone && oldMock.Session.Events.All(mockEvent => mockEvent.Kind != MockEventKind.Remarked);
 
     public IEnumerable<FrozenSection> List() => ListGraded().Select(Describe);
 
     /// <summary>Lists the stages with the participants' grades.</summary>
-    public IEnumerable<ReportedStage> ListGraded() => round.Mock.Stages.Select((stage, number) => new ReportedStage(
+    public IEnumerable<ReportedStage> ListGraded() => oldMock.Mock.Stages.Select((stage, number) => new ReportedStage(
         stage,
         BeganAt: null,
         _times.Stages.GetValueOrDefault(number),
-        StageDurations.GetPlanned(round.Mock, round.Session, stage),
+        StageDurations.GetPlanned(oldMock.Mock, oldMock.Session, stage),
         [.. stage.Rubric.Select((_, index) => ReadGrades(new MockPlace(number, index)))],
         Drills: [],
         Broken: []));
@@ -48,7 +48,7 @@ internal sealed class StageSections(OldRound round, RoundReview? review)
 
     private ReportedPoint ReadGrades(MockPlace place) => new(
         place,
-        round.Mock.FindPoint(place)!,
+        oldMock.Mock.FindPoint(place)!,
         _grades.GetGrade(MockRole.Candidate, place),
         _grades.GetGrade(MockRole.Interviewer, place),
         _grades.GetEvidence(MockRole.Interviewer, place),
@@ -57,13 +57,13 @@ internal sealed class StageSections(OldRound round, RoundReview? review)
     private FrozenSection Describe(ReportedStage stage, int number)
     {
         var lines = stage.Points.SelectMany(DescribePoint).ToList();
-        if (number == round.LastStage)
+        if (number == oldMock.LastStage)
         {
             lines.AddRange(stage.Stage.Prompts.SelectMany(DescribeDrill));
         }
 
         // The app didn't see how long an assistant's stages took.
-        if (round.IsAssistantLed)
+        if (oldMock.IsAssistantLed)
         {
             return new FrozenSection(stage.Stage.Title, Score: "", [.. lines]);
         }
@@ -87,19 +87,19 @@ internal sealed class StageSections(OldRound round, RoundReview? review)
             return [new FrozenLine(DescribeGrade(graded), point.Text.Plain, graded.Proof?.Quote ?? "")];
         }
 
-        // The drills that a solo round didn't run are kept for the next round.
-        if (point.Place.Stage == round.LastStage)
+        // The drills that a solo mock didn't run are kept for the next session.
+        if (point.Place.Stage == oldMock.LastStage)
         {
             return [];
         }
 
-        var label = point.Place.Stage == 0 || round.IsAssistantLed ? "Not graded" : "Not asked";
+        var label = point.Place.Stage == 0 || oldMock.IsAssistantLed ? "Not graded" : "Not asked";
         return [new FrozenLine(label, point.Text.Plain)];
     }
 
     private string DescribeGrade(GradedPoint point)
     {
-        var isFinal = point.IsTested || point.IsCorrected || round.IsLegacy;
+        var isFinal = point.IsTested || point.IsCorrected || oldMock.IsLegacy;
         var grade = point.Score switch
         {
             1 => "Met",
@@ -118,10 +118,10 @@ internal sealed class StageSections(OldRound round, RoundReview? review)
 
     private IEnumerable<FrozenLine> DescribeDrill(MockPrompt prompt, int number)
     {
-        var place = new MockPlace(round.LastStage, number);
+        var place = new MockPlace(oldMock.LastStage, number);
         var prediction = string.Join('\n', ListPredictions(place));
-        var hasShownPrediction = prediction.Length > 0 && (round.HasEarlierRules || !round.Session.IsAlone);
-        if (!hasShownPrediction && !round.Session.Has(MockEventKind.Answered, place))
+        var hasShownPrediction = prediction.Length > 0 && (oldMock.HasEarlierRules || !oldMock.Session.IsAlone);
+        if (!hasShownPrediction && !oldMock.Session.Has(MockEventKind.Answered, place))
         {
             yield break;
         }
@@ -133,7 +133,7 @@ internal sealed class StageSections(OldRound round, RoundReview? review)
             yield return new FrozenLine(FormatGrade(drill.Fix is not null), "Fix");
             yield return new FrozenLine(FormatGrade(drill.Price is not null), "Price");
         }
-        else if (round.IsLegacy && LegacyFixRuns.IsFixed(round, place) is { } isFixed)
+        else if (oldMock.IsLegacy && LegacyFixRuns.IsFixed(oldMock, place) is { } isFixed)
         {
             yield return new FrozenLine("Result", isFixed ? "Repaired" : "Not repaired");
         }
@@ -144,7 +144,7 @@ internal sealed class StageSections(OldRound round, RoundReview? review)
         }
 
         yield return new FrozenLine("What happens", prompt.Answer?.Plain ?? "");
-        if (FixChoice.ListForDrill(round.Current, number) is [var fix, ..])
+        if (FixChoice.ListForDrill(oldMock.Current, number) is [var fix, ..])
         {
             yield return new FrozenLine("First choice of fix", $"{fix.Text}. {fix.Outcome} {fix.Option?.Why}");
         }
@@ -152,7 +152,7 @@ internal sealed class StageSections(OldRound round, RoundReview? review)
 
     private IEnumerable<string> ListPredictions(MockPlace drill)
     {
-        return round.Lines
+        return oldMock.Lines
             .Where(line => !line.IsRemark && (IsReply(line) || IsPrediction(line)))
             .Select(line => line.Words);
 

@@ -1,7 +1,7 @@
 using Interview.Data.Mocks;
 using Interview.Data.Model;
 using Interview.Mocks.Conversation;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Logging;
@@ -10,13 +10,13 @@ namespace Interview.Data.Upgrades.FrozenReports;
 
 /// <summary>
 /// Stores the report of each mock that only earlier rules can grade, and ends the mock if it's in progress. Those are
-/// solo conversations, the steps of data format 7, and partners' rounds whose drills were fixed by editing settings.
+/// solo conversations, the steps of data format 7, and partners' sessions whose drills were fixed by editing settings.
 /// </summary>
 /// <remarks>It only adds events, and leaves the notes and drawings in their own rows.</remarks>
 /// <param name="bank">The content, which only a host without pages lacks.</param>
 internal sealed class Step11FrozenReports(ILogger<Step11FrozenReports> log, QuestionBank? bank = null) : IUpgradeStep
 {
-    /// <summary>What data formats 2 to 8 stored with the start of a round.</summary>
+    /// <summary>What data formats 2 to 8 stored with the start of a session.</summary>
     private static readonly List<string> GradingVersions = ["", "2", "3"];
 
     public async Task Run(InterviewDb db, CancellationToken cancel)
@@ -42,13 +42,13 @@ internal sealed class Step11FrozenReports(ILogger<Step11FrozenReports> log, Ques
 
     private static async Task Convert(InterviewDb db, QuestionBank bank, Guid id, CancellationToken cancel)
     {
-        // A coding round has no mock, and stores its own verdicts.
-        if (await Load(db, bank, id, cancel) is not { } round)
+        // A coding mock has no mock, and stores its own verdicts.
+        if (await Load(db, bank, id, cancel) is not { } state)
         {
             return;
         }
 
-        var conversion = new RoundConversion(round);
+        var conversion = new MockConversion(state);
         if (conversion is { Report: null, AddedEvents.Count: 0 })
         {
             return;
@@ -75,7 +75,7 @@ internal sealed class Step11FrozenReports(ILogger<Step11FrozenReports> log, Ques
             cancel);
     }
 
-    private static async Task<Round?> Load(InterviewDb db, QuestionBank bank, Guid id, CancellationToken cancel)
+    private static async Task<MockState?> Load(InterviewDb db, QuestionBank bank, Guid id, CancellationToken cancel)
     {
         var row = await db.MockSessions.SingleAsync(row => row.Id == id, cancel);
         var events = await db.MockEvents
@@ -99,6 +99,6 @@ internal sealed class Step11FrozenReports(ILogger<Step11FrozenReports> log, Ques
             row.CreatedAt,
             row.ShareKey,
             [.. events]);
-        return Round.Of(bank, session with { Snapshot = snapshots[id] }, documents);
+        return MockState.Of(bank, session with { Snapshot = snapshots[id] }, documents);
     }
 }

@@ -4,24 +4,25 @@ using Interview.Data.Upgrades.FrozenReports.Grading;
 using Interview.Mocks.Conversation;
 using Interview.Mocks.Designs;
 using Interview.Mocks.Reports;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Mocks.Solo;
 using Interview.Mocks.Verdicts;
 
 namespace Interview.Data.Upgrades.FrozenReports;
 
 /// <summary>
-/// Writes the report of a round in steps from data format 7. It gave a point for the load run, asked a follow-up before
+/// Writes the report of a session in steps from data format 7. It gave a point for the load run, asked a follow-up
+/// before
 /// the check, and had the candidate check off model answers.
 /// </summary>
 internal sealed class StepsReport
 {
-    private readonly SoloRound _solo;
+    private readonly SoloMock _solo;
     private readonly ILookup<string, JsonNode> _storedByStep;
 
-    public StepsReport(Round round)
+    public StepsReport(MockState mockState)
     {
-        var session = round.Session;
+        var session = mockState.Session;
         _storedByStep = session.Events.Where(mockEvent => mockEvent.Kind == MockEventKind.Step)
             .Select(mockEvent => JsonNode.Parse(mockEvent.Text)!)
             .TakeWhile(json => (string?)json["type"] != "redo")
@@ -30,15 +31,15 @@ internal sealed class StepsReport
         // The current steps have no such event.
         var events = session.Events.RemoveAll(mockEvent =>
             mockEvent.Kind == MockEventKind.Step && IsWordedFollowUp(JsonNode.Parse(mockEvent.Text)!));
-        var documents = Enum.GetValues<MockDocument>().ToDictionary(kind => kind, round.GetDocument);
-        _solo = SoloRound.Of(Round.Of(round.Bank, session with { Events = events }, documents))!;
+        var documents = Enum.GetValues<MockDocument>().ToDictionary(kind => kind, mockState.GetDocument);
+        _solo = SoloMock.Of(MockState.Of(mockState.Bank, session with { Events = events }, documents))!;
     }
 
-    private Round Round => _solo.Round;
+    private MockState MockState => _solo.MockState;
 
-    /// <summary>An ended round counts what it didn't reach as missed, and one in progress doesn't.</summary>
+    /// <summary>An ended session counts what it didn't reach as missed, and one in progress doesn't.</summary>
     private IEnumerable<StepState> ScoredSteps =>
-        _solo.Steps.Where(state => Round.Session.IsEnded || SoloScore.HasFirstTry(state));
+        _solo.Steps.Where(state => MockState.Session.IsEnded || SoloScore.HasFirstTry(state));
 
     private ImmutableArray<bool?> Results => [.. ScoredSteps.SelectMany(ListResults)];
 
@@ -48,7 +49,7 @@ internal sealed class StepsReport
     public FrozenReport Write()
     {
         var score = FormatScore(Results);
-        var old = new OldRound(Round);
+        var old = new OldMock(MockState);
         var stages = new StageSections(old, review: null);
         var earlierGrades = stages.ListGraded().SelectMany(stage => stage.Points).SelectMany(stages.DescribeGrades);
         var answers = SoloTranscript.List(_solo).Select(entry => new FrozenLine("", entry.Question, entry.Answer))
@@ -67,18 +68,18 @@ internal sealed class StepsReport
         }
 
         sections.RemoveAll(section => section.Lines.IsEmpty);
-        return new FrozenReport(Round.Mock.Title, $"{score} correct on the first try", [.. sections]);
+        return new FrozenReport(MockState.Mock.Title, $"{score} correct on the first try", [.. sections]);
     }
 
-    /// <summary>The score that Progress showed for a round in progress. Null if it ended, or has none.</summary>
-    public RoundResult? SumUpUnfinished()
+    /// <summary>The score that Progress showed for a session in progress. Null if it ended, or has none.</summary>
+    public MockResult? SumUpUnfinished()
     {
-        if (Round.Session.IsEnded || Results.IsEmpty)
+        if (MockState.Session.IsEnded || Results.IsEmpty)
         {
             return null;
         }
 
-        return new RoundResult(Results.Count(result => result == true), Results.Length, Next: [], IsPlanned: true)
+        return new MockResult(Results.Count(result => result == true), Results.Length, Next: [], IsPlanned: true)
         {
             IsFirstTries = true,
             IsDrillsOnly = _solo.Plan.Mode == SoloMode.Drills,
@@ -165,7 +166,7 @@ internal sealed class StepsReport
             yield return new FrozenLine(Label: "", isDrills ? "Drills only." : "An AI assistant asked the questions.");
         }
 
-        if (new ReviewLog(Round.Session.Events).Result is { IsRetake: true })
+        if (new ReviewLog(MockState.Session.Events).Result is { IsRetake: true })
         {
             yield return new FrozenLine(Label: "", "This was a retake: you may have seen some answers before.");
         }
@@ -206,12 +207,12 @@ internal sealed class StepsReport
     {
         if (step.Kind == StepKind.Dive)
         {
-            var (level, answer) = Round.Mock.Stages[Round.DiveStage].Prompts[step.Index].Levels[check];
+            var (level, answer) = MockState.Mock.Stages[MockState.DiveStage].Prompts[step.Index].Levels[check];
             return $"{level}: {answer.Plain}";
         }
 
-        var stage = step.Kind == StepKind.Answer ? step.Index : Round.DesignStage;
-        var point = SpokenQuestion.ListPoints(Round, stage).ElementAt(check);
+        var stage = step.Kind == StepKind.Answer ? step.Index : MockState.DesignStage;
+        var point = SpokenQuestion.ListPoints(MockState, stage).ElementAt(check);
         return point.Model ?? point.Text;
     }
 }

@@ -1,36 +1,38 @@
 using Interview.Data.Upgrades.FrozenReports.Grading;
 using Interview.Mocks.Conversation;
 using Interview.Mocks.Reports;
-using Interview.Mocks.Rounds;
 using Interview.Mocks.Runs;
+using Interview.Mocks.Sessions;
 using Interview.Simulation.Scenarios;
 
 namespace Interview.Data.Upgrades.FrozenReports;
 
-/// <summary>Writes a round's conversation as its room showed it, with the fixes and claims that were chosen.</summary>
-internal sealed class TranscriptSections(OldRound round)
+/// <summary>
+/// Writes a session's conversation as its room showed it, with the fixes and claims that were chosen.
+/// </summary>
+internal sealed class TranscriptSections(OldMock oldMock)
 {
     public IEnumerable<FrozenSection> List() =>
-        from line in round.Lines.Concat(ListClaims()).OrderBy(line => line.Number)
+        from line in oldMock.Lines.Concat(ListClaims()).OrderBy(line => line.Number)
         let words = line.Event.Kind == MockEventKind.Repaired ? DescribeFix(line.Event) : line.Words
         where words.Length > 0
         let speaker = line.IsCandidates ? MockRole.Candidate : MockRole.Interviewer
         group new FrozenLine($"{speaker}, {(int)line.At.TotalMinutes}:{line.At.Seconds:00}", words) by line.Stage
         into stage
-        select new FrozenSection($"Conversation: {round.Mock.Stages[stage.Key].Title}", Score: "", [.. stage]);
+        select new FrozenSection($"Conversation: {oldMock.Mock.Stages[stage.Key].Title}", Score: "", [.. stage]);
 
     private IEnumerable<OldLine> ListClaims()
     {
-        foreach (var claimed in round.Session.Events.Where(mockEvent => mockEvent.Kind == MockEventKind.Claimed))
+        foreach (var claimed in oldMock.Session.Events.Where(mockEvent => mockEvent.Kind == MockEventKind.Claimed))
         {
-            if (DesignClaimResult.Parse(round.Current.Bank, claimed.Text) is not { } result)
+            if (DesignClaimResult.Parse(oldMock.Current.Bank, claimed.Text) is not { } result)
             {
                 continue;
             }
 
             var settings = Describe(result.Claim.Scenario, result.Claim.Claimed, result.Design);
             var outcome = result.Run is null ? "No run broke this claim." : "This claim broke.";
-            var before = round.Lines.Last(line => line.Number < claimed.Number);
+            var before = oldMock.Lines.Last(line => line.Number < claimed.Number);
             var words = $"{result.Claim.Says}\n{settings}\n{outcome}";
             yield return new OldLine(claimed, before.At, before.Stage, words, Cue: null);
         }
@@ -38,12 +40,12 @@ internal sealed class TranscriptSections(OldRound round)
 
     private string DescribeFix(MockEvent repaired)
     {
-        if (FixChoice.Parse(round.Script, repaired) is { } choice)
+        if (FixChoice.Parse(oldMock.Script, repaired) is { } choice)
         {
             return $"{choice.Text}. ({choice.Outcome})";
         }
 
-        return DrillFixAttempt.Parse(round.Mock, repaired.Text) switch
+        return DrillFixAttempt.Parse(oldMock.Mock, repaired.Text) switch
         {
             null => "",
             { Changed.IsEmpty: true } => "I'd leave it as it is.",
@@ -53,7 +55,7 @@ internal sealed class TranscriptSections(OldRound round)
 
     private string Describe(IScenario scenario, IEnumerable<Parameter> parameters, Settings settings)
     {
-        var words = round.Current.Bank.WordsOf(scenario);
+        var words = oldMock.Current.Bank.WordsOf(scenario);
         return string.Join(
             '\n', parameters.Select(parameter => words.Describe(parameter, settings.Text(parameter.Name))));
     }

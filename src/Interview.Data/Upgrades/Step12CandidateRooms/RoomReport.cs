@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Interview.Data.Teams.Interviews;
 using Interview.Mocks.Reports;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Questions;
 using Interview.Questions.Mocks;
 

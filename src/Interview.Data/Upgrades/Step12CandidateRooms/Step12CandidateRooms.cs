@@ -5,7 +5,7 @@ using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Interviews;
 using Interview.Data.Upgrades.CandidateRooms;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
@@ -124,7 +124,7 @@ internal sealed partial class Step12CandidateRooms(
             return RoomDocuments.AddEvents(documents, room);
         }
 
-        // The team couldn't open an attached round that had no report, such as a coding exercise.
+        // The team couldn't open an attached session that had no report, such as a coding exercise.
         return new FrozenResult(documents.Report with { Sections = [] })
         {
             Notes = documents.Notes,

@@ -4,7 +4,7 @@ using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.People;
 using Interview.Data.Teams.Reports;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Playback.Formatting;
 using Interview.Practice;
 using Interview.Questions;

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Data.Teams.Sets;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Questions;
 using Interview.Web.Shared.Controls;
 

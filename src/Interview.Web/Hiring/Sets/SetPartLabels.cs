@@ -2,7 +2,7 @@ using System.Collections.Frozen;
 using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Sets;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Playback.Formatting;
 using Interview.Questions;
 

@@ -1,5 +1,5 @@
 using Interview.Data.Teams.Sets;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Questions;
 using Interview.Questions.Kinds;
 using Interview.Web.Hiring.Reports;

@@ -1,5 +1,5 @@
 using Interview.Data.Partners;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 
 namespace Interview.Web.Interviews.Partners;
 
@@ -10,7 +10,7 @@ internal static class PartnerLabels
     public static string DescribeEngineer(InterviewLevel level) => $"A {LevelLabels.GetInlineLabel(level)} engineer";
 
     public static string FormatDuration(MatchTime time) =>
-        time.Rounds == 2 ? $"2\u00a0×\u00a0{time.Minutes}\u00a0min" : $"{time.Minutes}\u00a0min, one mock";
+        time.Sessions == 2 ? $"2\u00a0×\u00a0{time.Minutes}\u00a0min" : $"{time.Minutes}\u00a0min, one mock";
 
     public static string DescribeExperience(PartnerCard partner) => partner.Interviews switch
     {

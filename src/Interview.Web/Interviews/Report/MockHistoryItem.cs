@@ -1,4 +1,4 @@
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Questions;
 using Interview.Questions.Mocks;
 
@@ -6,13 +6,13 @@ namespace Interview.Web.Interviews.Report;
 
 /// <summary>One of a person's mock interviews.</summary>
 /// <param name="Session">The session's time and participants.</param>
-/// <param name="Mock">The mock as it was in that round.</param>
+/// <param name="Mock">The mock as it was in that session.</param>
 internal sealed record MockHistoryItem(MockSummary Session, MockInterview Mock)
 {
     /// <summary>The interview's title, which hides the task from the candidate until the clock starts.</summary>
     public string Title => Session.Role == MockRole.Interviewer || Session.IsStarted ? Mock.Title : "Mock interview";
 
-    /// <summary>Finds each round's mock, and skips coding rounds.</summary>
+    /// <summary>Finds each session's mock, and skips coding mocks.</summary>
     public static IEnumerable<MockHistoryItem> List(IEnumerable<MockSummary> sessions, QuestionBank bank) =>
         from session in sessions
         let mock = bank.FindMock(session)

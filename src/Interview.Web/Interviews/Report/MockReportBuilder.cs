@@ -2,8 +2,8 @@ using System.Collections.Immutable;
 using Interview.Data.Mocks;
 using Interview.Mocks.Conversation;
 using Interview.Mocks.Reports;
-using Interview.Mocks.Rounds;
 using Interview.Mocks.Runs;
+using Interview.Mocks.Sessions;
 using Interview.Questions;
 using Interview.Questions.Mocks;
 
@@ -11,9 +11,9 @@ namespace Interview.Web.Interviews.Report;
 
 /// <summary>Builds a mock interview's report.</summary>
 internal sealed class MockReportBuilder(
-    MockDocuments documents, QuestionBank bank, RoundAnalysisCache analyses, TimeProvider time)
+    MockDocuments documents, QuestionBank bank, MockAnalysisCache analyses, TimeProvider time)
 {
-    /// <summary>The report of an interview; null if there is none, or for a coding round.</summary>
+    /// <summary>The report of an interview; null if there is none, or for a coding mock.</summary>
     /// <param name="session">The session, with only the details that the viewer may see.</param>
     public async Task<MockReport?> Build(MockSession? session, CancellationToken cancel)
     {
@@ -23,8 +23,8 @@ internal sealed class MockReportBuilder(
         }
 
         var texts = await documents.Load(session, cancel: cancel);
-        var round = Round.Of(bank, session, texts);
-        if (round is null)
+        var state = MockState.Of(bank, session, texts);
+        if (state is null)
         {
             return null;
         }
@@ -32,20 +32,21 @@ internal sealed class MockReportBuilder(
         var isInBank = bank.Mocks.Any(mock => mock.Slug == session.Mock);
 
         // A frozen report has its own grades, and steps have none unless a conversation came before them.
-        if (session.FrozenReport is not null || (session.HasSteps && !round.GetLines(CueKind.Stage).Any()))
+        if (session.FrozenReport is not null || (session.HasSteps && !state.GetLines(CueKind.Stage).Any()))
         {
-            return new(round.Mock, session, Taken: default, Stages: [], texts) { Round = round, IsInBank = isInBank };
+            return new(
+                state.Mock, session, Taken: default, Stages: [], texts) { MockState = state, IsInBank = isInBank };
         }
 
-        return BuildGradedReport(round, texts) with { Round = round, IsInBank = isInBank };
+        return BuildGradedReport(state, texts) with { MockState = state, IsInBank = isInBank };
     }
 
-    private MockReport BuildGradedReport(Round round, IReadOnlyDictionary<MockDocument, DocumentText> documents)
+    private MockReport BuildGradedReport(MockState state, IReadOnlyDictionary<MockDocument, DocumentText> documents)
     {
-        var mock = round.Mock;
-        var session = round.Session;
+        var mock = state.Mock;
+        var session = state.Session;
         var times = MockTimes.Compute(session, time.GetUtcNow());
-        var suggestions = analyses.Get(session, documents).GetSuggestions(round);
+        var suggestions = analyses.Get(session, documents).GetSuggestions(state);
         var eventsByStage = GroupByStage(session.Events);
         var marks = MockGrades.Of(session);
         return new MockReport(mock, session, times.Total, [.. mock.Stages.Select(BuildStage)], documents);
@@ -56,7 +57,7 @@ internal sealed class MockReportBuilder(
             times.Stages.GetValueOrDefault(number),
             StageDurations.GetPlanned(mock, session, stage),
             [.. stage.Rubric.Select((text, index) => BuildPoint(new MockPlace(number, index), text))],
-            [.. ListDrills(round, number)],
+            [.. ListDrills(state, number)],
             [.. ListBrokenClaims(eventsByStage[number])]);
 
         ReportedPoint BuildPoint(MockPlace place, RichText text) => new(
@@ -89,32 +90,32 @@ internal sealed class MockReportBuilder(
     }
 
     /// <summary>A drill belongs to its own stage even if it's thrown during another.</summary>
-    private static IEnumerable<ThrownDrill> ListDrills(Round round, int stage)
+    private static IEnumerable<ThrownDrill> ListDrills(MockState state, int stage)
     {
-        if (stage != round.LastStage)
+        if (stage != state.LastStage)
         {
             yield break;
         }
 
-        foreach (var (index, prompt) in round.Mock.Stages[stage].Prompts.Index())
+        foreach (var (index, prompt) in state.Mock.Stages[stage].Prompts.Index())
         {
             var place = new MockPlace(stage, index);
-            var prediction = string.Join('\n', ListPredictions(round, index));
-            if (prediction.Length == 0 && !round.Session.Has(MockEventKind.Answered, place))
+            var prediction = string.Join('\n', ListPredictions(state, index));
+            if (prediction.Length == 0 && !state.Session.Has(MockEventKind.Answered, place))
             {
                 continue;
             }
 
             yield return new ThrownDrill(prompt, prediction)
             {
-                Fix = FixChoice.ListForDrill(round, index) is [var first, ..] ? first : null,
+                Fix = FixChoice.ListForDrill(state, index) is [var first, ..] ? first : null,
             };
         }
     }
 
-    private static IEnumerable<string> ListPredictions(Round round, int drill)
+    private static IEnumerable<string> ListPredictions(MockState state, int drill)
     {
-        return round.Lines
+        return state.Lines
             .Where(line => IsReply(line) || IsPrediction(line))
             .Select(line => line.Words);
 
@@ -124,7 +125,7 @@ internal sealed class MockReportBuilder(
         // A prediction's text starts with its drill's place and a space.
         bool IsPrediction(TranscriptLine line) =>
             line.Event.Kind == MockEventKind.Predicted
-            && MockPlace.Read(line.Event.Text.Split(' ')[0]) == new MockPlace(round.LastStage, drill);
+            && MockPlace.Read(line.Event.Text.Split(' ')[0]) == new MockPlace(state.LastStage, drill);
     }
 
     private IEnumerable<BrokenClaim> ListBrokenClaims(IEnumerable<MockEvent> events)

@@ -1,7 +1,7 @@
 using Interview.Data.Mocks;
 using Interview.Mocks.Reports;
-using Interview.Mocks.Rounds;
 using Interview.Mocks.Runs;
+using Interview.Mocks.Sessions;
 using Interview.Questions;
 using Interview.Web.Interviews.Room;
 using Interview.Web.Interviews.Verdicts;
@@ -15,7 +15,7 @@ namespace Interview.Web.Interviews.Report;
 internal static class MockReportEndpoints
 {
     public static IServiceCollection AddMockReports(this IServiceCollection services) =>
-        services.AddPerBank<MockReportBuilder>().AddPerBank<RoundAnalysisCache>()
+        services.AddPerBank<MockReportBuilder>().AddPerBank<MockAnalysisCache>()
             .AddPerBank<RunWidgetFactory>();
 
     public static void MapMockReports(this IEndpointRouteBuilder routes)

@@ -1,5 +1,5 @@
 using Interview.Data.Mocks;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Web.Shared;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Mvc;

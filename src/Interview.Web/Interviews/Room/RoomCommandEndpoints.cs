@@ -2,8 +2,8 @@ using Interview.Data.Mocks;
 using Interview.Mocks.Conversation;
 using Interview.Mocks.Designs;
 using Interview.Mocks.Reports;
-using Interview.Mocks.Rounds;
 using Interview.Mocks.Runs;
+using Interview.Mocks.Sessions;
 using Interview.Mocks.Solo;
 using Interview.Questions;
 using Interview.Web.Interviews.Coding;
@@ -33,14 +33,14 @@ internal static class RoomCommandEndpoints
             return TypedResults.NotFound();
         }
 
-        var round = Round.Of(bank, session);
-        if (round is null && CodingRound.Of(session, bank) is null)
+        var state = MockState.Of(bank, session);
+        if (state is null && CodingMock.Of(session, bank) is null)
         {
             return TypedResults.NotFound();
         }
 
         var papers = await documents.Load(session, cancel: cancel);
-        if (session.HasSteps || FindHandler(round, command, papers, bank, time, cancel) is not { } handler)
+        if (session.HasSteps || FindHandler(state, command, papers, bank, time, cancel) is not { } handler)
         {
             return MockRefusals.ToConflict(MockOutcome.WrongState);
         }
@@ -71,49 +71,49 @@ internal static class RoomCommandEndpoints
     }
 
     /// <summary>The handler for any of the room's buttons, or null if there's no such button.</summary>
-    /// <param name="round">The design round, or null for a coding round.</param>
+    /// <param name="state">The design mock, or null for a coding mock.</param>
     private static Func<MockSession, IEnumerable<NewMockEvent>>? FindHandler(
-        Round? round,
+        MockState? state,
         RoomCommand command,
         IReadOnlyDictionary<MockDocument, DocumentText> documents,
         QuestionBank bank,
         TimeProvider time,
         CancellationToken cancel)
     {
-        if (round is null)
+        if (state is null)
         {
             var text = FormText.NormalizeLines(command.Text);
             return FindClockHandler(command.Act)
-                ?? (session => CodingRound.Of(session, bank)!.CreateEvents(command.Act, text));
+                ?? (session => CodingMock.Of(session, bank)!.CreateEvents(command.Act, text));
         }
 
         // A partner's script depends on the grades, not on the documents.
-        var usedDocuments = round.Session.Role == MockRole.Candidate ? documents : null;
-        var handler = FindScriptHandler(round, command, time)
-            ?? FindDesignHandler(round, command, bank, time, cancel);
+        var usedDocuments = state.Session.Role == MockRole.Candidate ? documents : null;
+        var handler = FindScriptHandler(state, command, time)
+            ?? FindDesignHandler(state, command, bank, time, cancel);
         if (handler is null)
         {
             return FindClockHandler(command.Act);
         }
 
-        return session => handler(Round.Of(bank, session, usedDocuments)!);
+        return session => handler(MockState.Of(bank, session, usedDocuments)!);
     }
 
     /// <summary>The handler for a button in a partner's script, or null for any other button.</summary>
-    private static Func<Round, NewMockEvent[]>? FindScriptHandler(
-        Round loadedRound, RoomCommand command, TimeProvider time) =>
-        (loadedRound.Session.Role, command.Act) switch
+    private static Func<MockState, NewMockEvent[]>? FindScriptHandler(
+        MockState loadedSession, RoomCommand command, TimeProvider time) =>
+        (loadedSession.Session.Role, command.Act) switch
         {
             (MockRole.Interviewer, "end") => InterviewerPrompter.Finish,
-            (MockRole.Interviewer, "said" or "skip") when loadedRound.Session.IsStarted =>
-                round => RecordScriptLine(round, command, time),
+            (MockRole.Interviewer, "said" or "skip") when loadedSession.Session.IsStarted =>
+                state => RecordScriptLine(state, command, time),
             _ => null,
         };
 
-    private static NewMockEvent[] RecordScriptLine(Round round, RoomCommand command, TimeProvider time)
+    private static NewMockEvent[] RecordScriptLine(MockState state, RoomCommand command, TimeProvider time)
     {
-        var elapsed = MockTimes.Compute(round.Session, time.GetUtcNow()).Total;
-        var line = InterviewerPrompter.ListSuggestedLines(round, elapsed)
+        var elapsed = MockTimes.Compute(state.Session, time.GetUtcNow()).Total;
+        var line = InterviewerPrompter.ListSuggestedLines(state, elapsed)
             .FirstOrDefault(suggested => suggested.Key == command.Place);
         if (line is null)
         {
@@ -126,39 +126,39 @@ internal static class RoomCommandEndpoints
     /// <summary>The handler for a clock button, or null for any other button.</summary>
     private static Func<MockSession, IEnumerable<NewMockEvent>>? FindClockHandler(string? act) => act switch
     {
-        "start" => _ => RoundAgenda.StartEvents,
+        "start" => _ => MockAgenda.StartEvents,
         "pause" => _ => [new(MockRole.Interviewer, MockEventKind.Paused)],
         "resume" => _ => [new(MockRole.Interviewer, MockEventKind.Resumed)],
         "end" => session => [new(session.IsAlone ? MockRole.Interviewer : session.Role, MockEventKind.Ended)],
         _ => null,
     };
 
-    /// <summary>The handler for a design round's button, or null if there's no such button.</summary>
-    private static Func<Round, NewMockEvent[]>? FindDesignHandler(
-        Round loadedRound, RoomCommand command, QuestionBank bank, TimeProvider time, CancellationToken cancel)
+    /// <summary>The handler for a design mock's button, or null if there's no such button.</summary>
+    private static Func<MockState, NewMockEvent[]>? FindDesignHandler(
+        MockState loadedSession, RoomCommand command, QuestionBank bank, TimeProvider time, CancellationToken cancel)
     {
-        var mock = loadedRound.Mock;
+        var mock = loadedSession.Mock;
         var place = MockPlace.Read(command.Place ?? "");
         return command.Act switch
         {
             "say" when FormText.NormalizeLines(command.Text) is { Length: > 0 } words =>
-                round => [new(round.Session.Role, MockEventKind.Said, words)],
-            "option" when place is not null => round => FixOptions.Choose(round, place, command.Option ?? ""),
-            "continue" => SoloRound.Continue,
+                state => [new(state.Session.Role, MockEventKind.Said, words)],
+            "option" when place is not null => state => FixOptions.Choose(state, place, command.Option ?? ""),
+            "continue" => SoloMock.Continue,
             "run-design" => RecordedRun.Record,
             "stage" when FormText.ParseInt(command.Stage) is { } stage && stage >= 0 && stage < mock.Stages.Length =>
-                round => stage == round.Stage ? [] : RoundAgenda.BeginStage(stage),
-            "ask" when mock.FindPrompt(place) is not null => _ => [RoundAgenda.Ask(place!.Stage, place.Number)],
+                state => stage == state.Stage ? [] : MockAgenda.BeginStage(stage),
+            "ask" when mock.FindPrompt(place) is not null => _ => [MockAgenda.Ask(place!.Stage, place.Number)],
             "answer" when mock.FindPrompt(place) is not null =>
                 _ => [new(MockRole.Interviewer, MockEventKind.Answered, $"{place}")],
             "mark" when mock.FindPoint(place) is not null && MockGrades.IsValidGrade(command.Mark ?? "") =>
-                round => [new(round.Session.Role, MockEventKind.Marked, $"{place} {command.Mark}")],
+                state => [new(state.Session.Role, MockEventKind.Marked, $"{place} {command.Mark}")],
             "claim" when bank.Claims.FirstOrDefault(claim => claim.Id == command.Claim) is { } claim =>
                 CreateClaimHandler(DesignClaimResult.Search(claim, command.ToSettings(claim.Scenario), time, cancel)),
             _ => null,
         };
     }
 
-    private static Func<Round, NewMockEvent[]> CreateClaimHandler(DesignClaimResult result) =>
+    private static Func<MockState, NewMockEvent[]> CreateClaimHandler(DesignClaimResult result) =>
         _ => [new(MockRole.Candidate, MockEventKind.Claimed, $"{result}")];
 }

@@ -4,7 +4,7 @@ using Interview.Data.Mocks;
 using Interview.Data.Preferences;
 using Interview.Data.Visitors;
 using Interview.Mocks.Conversation;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Mocks.Solo;
 using Interview.Questions;
 using Interview.Questions.Mocks;
@@ -31,7 +31,7 @@ internal static class RoomEndpoints
         routes.MapPut("/mock/sessions/{id:guid}/papers/{paper}", SaveDraft).WithMetadata(DraftEndpoints.SizeLimit);
         routes.MapPost("/mock/sessions/{id:guid}/swap", SwapRoles);
         routes.MapGet("/mock/sessions/{id:guid}/changes", RoomChangeStream.Stream);
-        routes.MapCodingRounds();
+        routes.MapCodingMocks();
         routes.MapCalculator();
     }
 
@@ -59,7 +59,7 @@ internal static class RoomEndpoints
         var id = await sessions.Create(user, mock, level, minutes, partner);
         if (partner is null)
         {
-            await sessions.Add(user, id, _ => RoundAgenda.StartEvents);
+            await sessions.Add(user, id, _ => MockAgenda.StartEvents);
         }
 
         return TypedResults.LocalRedirect(GetUrl(id));
@@ -103,7 +103,7 @@ internal static class RoomEndpoints
         return TypedResults.LocalRedirect(GetUrl(id));
     }
 
-    /// <summary>Parses a round's length in minutes. Returns null unless it's one of the offered lengths.</summary>
+    /// <summary>Parses a session's length in minutes. Returns null unless it's one of the offered lengths.</summary>
     private static int? ParseLength(string? text) =>
         FormText.ParseInt(text) is { } minutes && StageDurations.Lengths.Contains(minutes) ? minutes : null;
 
@@ -191,14 +191,14 @@ internal static class RoomEndpoints
             return TypedResults.NotFound();
         }
 
-        var nextSlug = CodingRound.Of(session, bank) is { } coding
-            ? CodingRoundEndpoints.GetNextExercise(coding.Exercise, bank)
+        var nextSlug = CodingMock.Of(session, bank) is { } coding
+            ? CodingMockEndpoints.GetNextExercise(coding.Exercise, bank)
             : PickNextMock(bank.Mocks, session.Mock);
         var swap = await sessions.Swap(user, id, nextSlug);
 
-        // If the partner swapped first, follow them to the round that they created.
-        var nextRoundId = swap.Value ?? await invitations.JoinNextRound(user, id) ?? session.NextRound;
-        return TypedResults.LocalRedirect(GetUrl(nextRoundId ?? id));
+        // If the partner swapped first, follow them to the session that they created.
+        var nextSessionId = swap.Value ?? await invitations.JoinNextSession(user, id) ?? session.NextSession;
+        return TypedResults.LocalRedirect(GetUrl(nextSessionId ?? id));
     }
 
     /// <summary>Picks another mock of the same kind, most frequently asked first.</summary>

@@ -1,4 +1,4 @@
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Questions.Mocks;
 
 namespace Interview.Web.Interviews.Room;
@@ -8,7 +8,7 @@ namespace Interview.Web.Interviews.Room;
 /// <param name="Shown">The part that a phone shows when the stage begins.</param>
 internal sealed record RoomFocus(string Large, string Shown)
 {
-    /// <summary>A key that changes with each stage, and when the round starts or ends.</summary>
+    /// <summary>A key that changes with each stage, and when the session starts or ends.</summary>
     public string Stage { get; private init; } = "";
 
     /// <summary>The panes that a phone shows one at a time, with their labels.</summary>

@@ -1,7 +1,7 @@
 using Interview.Data.Mocks;
 using Interview.Data.Partners;
 using Interview.Mocks.Conversation;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Questions;
 using Interview.Questions.Mocks;
 using Interview.Web.Interviews.Report;
@@ -19,7 +19,7 @@ public sealed partial class RoomPage
     /// <summary>The number of the last event that the page has received. Only later events are sent.</summary>
     [SupplyParameterFromQuery] public string? After { get; set; }
 
-    /// <summary>Set if the user stays in the partner queue during this round.</summary>
+    /// <summary>Set if the user stays in the partner queue during this session.</summary>
     [SupplyParameterFromQuery] public string? Line { get; set; }
 
     [CascadingParameter] private HttpContext Context { get; set; } = null!;
@@ -38,7 +38,7 @@ public sealed partial class RoomPage
 
     private MockSession? _session;
     private MockInterview? _mock;
-    private Round? _round;
+    private MockState? _state;
     private MatchView? _match;
     private MockTimes _times = null!;
     private IReadOnlyDictionary<MockDocument, DocumentText> _documents = null!;
@@ -67,8 +67,8 @@ public sealed partial class RoomPage
         }
 
         _documents = await Documents.Load(_session, cancel: Context.RequestAborted);
-        _round = Round.Of(Bank, _session, _documents);
-        _mock = _round?.Mock;
+        _state = MockState.Of(Bank, _session, _documents);
+        _mock = _state?.Mock;
         _times = MockTimes.Compute(_session, Time.GetUtcNow());
         if (_session.Match is { } match)
         {

@@ -1,7 +1,7 @@
 using Interview.Data.Mocks;
 using Interview.Mocks.Conversation;
 using Interview.Mocks.Prompts;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Mocks.Solo;
 using Interview.Questions;
 using Interview.Web.Interviews.Ai;
@@ -10,7 +10,7 @@ using Interview.Web.Shared.Visitors;
 
 namespace Interview.Web.Interviews.Solo;
 
-/// <summary>Has a model hear a solo round's stored answer. A reply that comes late still reaches the report.</summary>
+/// <summary>Has a model hear a solo mock's stored answer. A reply that comes late still reaches the report.</summary>
 internal static class ReplyEndpoint
 {
     /// <summary>Returns null unless the step has words to hear, and can still change.</summary>
@@ -22,7 +22,7 @@ internal static class ReplyEndpoint
             return null;
         }
 
-        var url = RoomEndpoints.GetUrl(state.Round.Session.Id);
+        var url = RoomEndpoints.GetUrl(state.MockState.Session.Id);
         return FormattableString.Invariant(
             $"{url}/reply?step={state.Step.Id}&redo={state.Solo.RedoCount}&followUp={isToFollowUp}");
     }
@@ -67,7 +67,7 @@ internal static class ReplyEndpoint
         // Once another redo has begun, an event would be taken for one of that redo's.
         StepState? FindStep(MockSession session)
         {
-            var solo = SoloRound.Of(Round.Of(bank, session, papers));
+            var solo = SoloMock.Of(MockState.Of(bank, session, papers));
             var steps = target.Redo == 0 ? solo?.Steps : solo?.ActiveSteps;
             return solo?.RedoCount == target.Redo
                 ? steps!.FirstOrDefault(step => step.Step.IsSpoken && step.Step.Id == target.Step)
@@ -76,7 +76,7 @@ internal static class ReplyEndpoint
     }
 
     /// <summary>The answer to hear.</summary>
-    /// <param name="Id">The round's ID.</param>
+    /// <param name="Id">The session's ID.</param>
     /// <param name="Redo">How many redos had begun when it was given.</param>
     public sealed record Target(Guid Id, string Step, int Redo, bool FollowUp);
 }

@@ -1,6 +1,6 @@
 using Interview.Data.Mocks;
 using Interview.Mocks.Conversation;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Mocks.Solo;
 using Interview.Questions;
 using Interview.Web.Interviews.Report;
@@ -12,7 +12,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Interview.Web.Interviews.Solo;
 
-/// <summary>Starts solo rounds, and handles the buttons of their steps.</summary>
+/// <summary>Starts solo mocks, and handles the buttons of their steps.</summary>
 internal static class SoloEndpoints
 {
     /// <summary>Servers and proxies refuse request lines of 8 KB.</summary>
@@ -20,10 +20,10 @@ internal static class SoloEndpoints
 
     public static string GetActionUrl(Guid id) => $"{RoomEndpoints.GetUrl(id)}/step";
 
-    /// <summary>The URL that shows a finished round's step again.</summary>
+    /// <summary>The URL that shows a finished session's step again.</summary>
     public static string GetStepUrl(Guid id, SoloStep step) => $"{RoomEndpoints.GetUrl(id)}?step={step.Id}";
 
-    /// <summary>Starts a round without a partner, and returns its ID.</summary>
+    /// <summary>Starts a session without a partner, and returns its ID.</summary>
     public static async Task<Guid> StartSolo(
         this MockSessions sessions,
         QuestionBank bank,
@@ -37,7 +37,7 @@ internal static class SoloEndpoints
         await sessions.Add(user, id, session =>
         {
             // A match can name a mock that the bank has lost since. Its page then says so.
-            if (Round.Of(bank, session) is not { } round)
+            if (MockState.Of(bank, session) is not { } state)
             {
                 return [];
             }
@@ -45,10 +45,10 @@ internal static class SoloEndpoints
             if (mode == SoloMode.Alone)
             {
                 // Train the question matcher in the background while the candidate reads the task.
-                _ = Task.Run(round.Script.Learn, CancellationToken.None);
+                _ = Task.Run(state.Script.Learn, CancellationToken.None);
             }
 
-            return SoloRound.Start(round, mode);
+            return SoloMock.Start(state, mode);
         });
         return id;
     }
@@ -93,10 +93,10 @@ internal static class SoloEndpoints
             ? TypedResults.LocalRedirect(GetStepUrl(id, solo.Comparison.Step))
             : Redirect(solo, context.Request.QueryString);
 
-        SoloRound Read(MockSession session) => SoloRound.Of(Round.Of(bank, session, papers))!;
+        SoloMock Read(MockSession session) => SoloMock.Of(MockState.Of(bank, session, papers))!;
     }
 
-    private static IResult Refuse(StepHandler handler, SoloRound solo, StepCommand command, HttpContext context)
+    private static IResult Refuse(StepHandler handler, SoloMock solo, StepCommand command, HttpContext context)
     {
         if (handler.Refusal != StepRefusal.Stale)
         {
@@ -132,9 +132,9 @@ internal static class SoloEndpoints
         _ => [],
     };
 
-    private static RedirectHttpResult Redirect(SoloRound solo, QueryString query)
+    private static RedirectHttpResult Redirect(SoloMock solo, QueryString query)
     {
-        var id = solo.Round.Session.Id;
+        var id = solo.MockState.Session.Id;
         var end = solo.Redo is { IsFromToday: true } ? "/" : MockReportEndpoints.GetUrl(id);
         return TypedResults.LocalRedirect(solo.Current is null ? end : $"{RoomEndpoints.GetUrl(id)}{query}");
     }

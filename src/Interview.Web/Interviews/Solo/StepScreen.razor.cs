@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Interviews.Solo;
 
-/// <summary>The frame of a solo round's step.</summary>
+/// <summary>The frame of a solo mock's step.</summary>
 public sealed partial class StepScreen
 {
     /// <summary>The step's question.</summary>
@@ -36,7 +36,7 @@ public sealed partial class StepScreen
 
     [CascadingParameter] private StepState State { get; set; } = null!;
 
-    private Guid SessionId => State.Round.Session.Id;
+    private Guid SessionId => State.MockState.Session.Id;
 
     private string ActionUrl => SoloEndpoints.GetActionUrl(SessionId) + (Line is null ? "" : "?line=yes");
 
@@ -57,7 +57,7 @@ public sealed partial class StepScreen
 
             var indexes = section.Select(step => step.Index).Distinct().ToList();
             var position = indexes.Count > 1 ? $", {indexes.IndexOf(State.Step.Index) + 1} of {indexes.Count}" : "";
-            return $"{State.Round.Mock.Title} · {State.Section}{position}".TrimEnd(' ', '·');
+            return $"{State.MockState.Mock.Title} · {State.Section}{position}".TrimEnd(' ', '·');
         }
     }
 

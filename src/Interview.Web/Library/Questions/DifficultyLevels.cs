@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 
 namespace Interview.Web.Library.Questions;
 

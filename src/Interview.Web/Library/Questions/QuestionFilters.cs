@@ -1,4 +1,4 @@
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Questions;
 using Interview.Questions.Kinds;
 using Interview.Web.Library.Search;

@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 using Interview.Data.Questions;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Practice.Coaching;
 using Interview.Questions;
 using Interview.Questions.Kinds.Open;

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using Interview.Data.Plans;
 using Interview.Data.Preferences;
 using Interview.Data.Visitors;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Practice.Coaching;
 using Interview.Practice.Planning;
 using Interview.Questions;

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Interview.Data.Preferences;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Practice.Memory;
 using Interview.Web.Shared;
 using Motions = Interview.Data.Preferences.Motion;

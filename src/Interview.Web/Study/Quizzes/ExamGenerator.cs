@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Practice.Coaching;
 using Interview.Practice.Drawing;
 using Interview.Questions;

@@ -1,5 +1,5 @@
 using Interview.Data.Sessions;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Playback.Formatting;
 using Interview.Practice.Scoring;
 using Interview.Web.Study.Quizzes;

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Interview.Data.Learning;
 using Interview.Data.Plans;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Practice.Coaching;
 using Interview.Practice.Scoring;
 using Interview.Questions;

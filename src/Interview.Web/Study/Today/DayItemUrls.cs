@@ -1,4 +1,4 @@
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Practice.Coaching;
 using Interview.Questions;
 using Interview.Questions.Mocks;

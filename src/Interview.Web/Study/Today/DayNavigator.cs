@@ -45,7 +45,7 @@ internal sealed class DayNavigator(
         {
             var id = Guid.Parse(gap.Subject);
             await mocks.Add(day.User, id, session =>
-                SoloRound.Of(Round.Of(bank, session))?.StartRedo(isFromToday: true) ?? []);
+                SoloMock.Of(MockState.Of(bank, session))?.StartRedo(isFromToday: true) ?? []);
             return RoomEndpoints.GetUrl(id);
         }
 

@@ -7,7 +7,7 @@ using Interview.Data.Partners;
 using Interview.Data.Plans;
 using Interview.Data.Preferences;
 using Interview.Data.Questions;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Mocks.Verdicts;
 using Interview.Practice.Coaching;
 using Interview.Questions;
@@ -58,14 +58,14 @@ internal sealed class DayReader(
         var emptySummary = new AnswerSummary(settings, days, timeZone ?? TimeZoneInfo.Utc);
         var planLog = new PlanLog(plan);
         var today = emptySummary.GetDay(time.GetUtcNow());
-        var rounds = await ListEndedMocks(user, cancel);
-        var finished = await LoadFinishedRounds(user, rounds, emptySummary.GetDay, cancel);
+        var sessions = await ListEndedMocks(user, cancel);
+        var finished = await LoadFinishedMocks(user, sessions, emptySummary.GetDay, cancel);
         var ownSyllabus = syllabus.WithOwnQuestions(own, bank.FindPreset(plan?.Plan), planLog.Round);
         var goal = ReadChoices(plan, planLog, settings).ToGoal(today) with { Schedule = emptySummary.Schedule };
         var start = new StudyProgress(ownSyllabus, goal);
         var (answers, history, scores) =
             await projection.Read(user, emptySummary, start, planLog.MadeAt, own, finished.Drills, cancel);
-        var activities = ListActivities(planLog, finished.Timed, rounds, emptySummary.GetDay);
+        var activities = ListActivities(planLog, finished.Timed, sessions, emptySummary.GetDay);
         var marks = finished.Redos.Concat(await ListReadMarks(user, emptySummary.GetDay, cancel));
         history = history with
         {
@@ -128,12 +128,12 @@ internal sealed class DayReader(
     private static IEnumerable<StudyAction> ListActivities(
         PlanLog planLog,
         ImmutableArray<TimedDesign> timed,
-        ImmutableArray<MockSummary> rounds,
+        ImmutableArray<MockSummary> sessions,
         Func<DateTimeOffset, DateOnly> dayOf) =>
     [
         .. planLog.ListActivities(),
         .. timed.Select(design => new StudyAction(design.Day, StudyActionKind.Timed, design.Mock.Slug)),
-        .. rounds.Where(summary => summary.Role == MockRole.Interviewer)
+        .. sessions.Where(summary => summary.Role == MockRole.Interviewer)
             .Select(summary => new StudyAction(dayOf(summary.CreatedAt), StudyActionKind.ReadDesign, summary.Mock)),
     ];
 
@@ -147,13 +147,13 @@ internal sealed class DayReader(
             .Select(entry => new StudyGap(entry.Date, GapKind.Asked, entry.Words[0])),
     ];
 
-    private async Task<FinishedRounds> LoadFinishedRounds(
-        Guid user, ImmutableArray<MockSummary> rounds, Func<DateTimeOffset, DateOnly> dayOf, CancellationToken cancel)
+    private async Task<FinishedMocks> LoadFinishedMocks(
+        Guid user, ImmutableArray<MockSummary> sessions, Func<DateTimeOffset, DateOnly> dayOf, CancellationToken cancel)
     {
-        var asCandidate = rounds.RemoveAll(summary => summary.Role != MockRole.Candidate);
+        var asCandidate = sessions.RemoveAll(summary => summary.Role != MockRole.Candidate);
         if (asCandidate.IsEmpty)
         {
-            return new FinishedRounds([], []);
+            return new FinishedMocks([], []);
         }
 
         var received = await feedback.ListReceived(user, cancel);
@@ -167,17 +167,17 @@ internal sealed class DayReader(
                 (summary, mock) => TimedDesign.Of(summary, bank.FindMock(summary) ?? mock, grades[summary.Id], dayOf),
                 StringComparer.Ordinal)
             .OfType<TimedDesign>();
-        var reviews = oldestFirst.ConvertAll(summary => (Round: summary, Log: new ReviewLog(grades[summary.Id])));
+        var reviews = oldestFirst.ConvertAll(summary => (Session: summary, Log: new ReviewLog(grades[summary.Id])));
         var fromReports = reviews
-            .SelectMany(review => MockAdvice.ListForRound(review.Log, bank.FindMock(review.Round)?.Title, dayOf));
+            .SelectMany(review => MockAdvice.ListForMock(review.Log, bank.FindMock(review.Session)?.Title, dayOf));
         var fromPartners = received
             .Select(entry => MockAdvice.Of(dayOf(entry.At), entry.Feedback, IsStage(entry.Feedback.Subject)));
         var advice = fromReports.Concat(fromPartners).Where(entry =>
             entry.Gap.Kind == GapKind.Redo || IsStage(entry.Step.Subject) || HasGuide(entry.Step.Subject));
-        var drills = reviews.SelectMany(review => FinishedRounds.ListDrills(review.Log, dayOf));
+        var drills = reviews.SelectMany(review => FinishedMocks.ListDrills(review.Log, dayOf));
         var redos = reviews.Where(review => review.Log.RedoneAt is not null).Select(review =>
-            new StudyAction(dayOf(review.Log.RedoneAt!.Value), StudyActionKind.Said, $"{review.Round.Id}"));
-        return new FinishedRounds([.. timed], [.. advice])
+            new StudyAction(dayOf(review.Log.RedoneAt!.Value), StudyActionKind.Said, $"{review.Session.Id}"));
+        return new FinishedMocks([.. timed], [.. advice])
         {
             Drills = [.. drills.Where(drill => HasGuide(drill.DrillTopic!)).OrderBy(drill => drill.At)],
             Redos = [.. redos],

@@ -8,7 +8,7 @@ namespace Interview.Web.Study.Today;
 /// <param name="Day">The day of the review.</param>
 /// <param name="Step">What to do, and why.</param>
 /// <param name="Rank">The zero-based position in the report. A partner's advice comes first.</param>
-internal sealed record MockAdvice(DateOnly Day, RoundNextStep Step, int Rank)
+internal sealed record MockAdvice(DateOnly Day, MockNextStep Step, int Rank)
 {
     public StudyGap Gap => new(Day, Kind, Step.Subject) { Rank = Rank, FoundAt = FoundAt };
 
@@ -19,8 +19,8 @@ internal sealed record MockAdvice(DateOnly Day, RoundNextStep Step, int Rank)
 
     private GapKind Kind => Step.Kind switch
     {
-        RoundNextStepKind.Read => GapKind.Advice,
-        RoundNextStepKind.Redo => GapKind.Redo,
+        MockNextStepKind.Read => GapKind.Advice,
+        MockNextStepKind.Redo => GapKind.Redo,
         _ => GapKind.Stage,
     };
 
@@ -33,24 +33,24 @@ internal sealed record MockAdvice(DateOnly Day, RoundNextStep Step, int Rank)
 
     private string Instruction => Step.Kind switch
     {
-        RoundNextStepKind.Read => "Read up on it.",
-        RoundNextStepKind.Deepen => "Say it once more, then compare with the next level's answer.",
+        MockNextStepKind.Read => "Read up on it.",
+        MockNextStepKind.Deepen => "Say it once more, then compare with the next level's answer.",
         _ => "Say it once more.",
     };
 
     /// <summary>Creates advice from a partner's suggested improvement, quoting their comment if any.</summary>
     public static MockAdvice Of(DateOnly day, PartnerFeedback feedback, bool isStage)
     {
-        var kind = isStage ? RoundNextStepKind.Say : RoundNextStepKind.Read;
+        var kind = isStage ? MockNextStepKind.Say : MockNextStepKind.Read;
         var comment = feedback.Words.Length > 0
             ? $"{feedback.From} told you: “{feedback.Words}”"
             : $"{feedback.From} picked this point for you: “{feedback.Change}”";
-        var step = new RoundNextStep(kind, feedback.Subject, feedback.Change);
+        var step = new MockNextStep(kind, feedback.Subject, feedback.Change);
         return new MockAdvice(day, step, Rank: -1) { PartnerComment = comment };
     }
 
     /// <summary>Lists one round's advice. Empty if the candidate removed it from the list.</summary>
-    public static IEnumerable<MockAdvice> ListForRound(
+    public static IEnumerable<MockAdvice> ListForMock(
         ReviewLog log, string? mock, Func<DateTimeOffset, DateOnly> dayOf)
     {
         if (log.Result is { IsPlanned: true } result && log.SettledAt is { } settledAt)

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Mocks.Reports;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Mocks.Verdicts;
 using Interview.Practice;
 using Interview.Practice.Coaching;

@@ -9,7 +9,7 @@ using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Mocks;
 using Interview.Data.Tests.Teams.Lines;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Questions.Kinds.Open;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;

@@ -7,7 +7,7 @@ using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Mocks;
 using Interview.Data.Upgrades;
 using Interview.Mocks.Reports;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 

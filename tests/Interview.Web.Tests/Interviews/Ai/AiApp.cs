@@ -45,7 +45,7 @@ internal sealed class AiApp : IAsyncDisposable
 
     public KeptLog Log { get; } = new();
 
-    public FakeTimeProvider Time { get; } = new(PlayedRound.Start);
+    public FakeTimeProvider Time { get; } = new(PlayedMock.Start);
 
     public (string Summary, string? Problem) Status => _services.GetRequiredService<AiInterviewer>().Status;
 

@@ -160,7 +160,7 @@ public sealed class HeardAnswerTests : IAsyncDisposable
     private async Task<IHtmlDocument> Answer(string room, string step, string text) =>
         await _browser.Step(await _browser.SkipTo(room, step), "answer", ("text", text));
 
-    /// <summary>Answers a question in a new visitor's round, and returns the marks that its rows then show.</summary>
+    /// <summary>Answers a question in a new visitor's session, and returns the marks that its rows then show.</summary>
     private async Task<string[]> Replay(string mock, string question, string answer)
     {
         using var browser = _site.CreateClient(_options);

@@ -3,7 +3,7 @@ using Interview.Web.Tests.Interviews.Room;
 
 namespace Interview.Web.Tests.Interviews.Report;
 
-/// <summary>The report of a round with a friend. The rate limiter's rubric has 15 points.</summary>
+/// <summary>The report of a session with a friend. The rate limiter's rubric has 15 points.</summary>
 [Collection(nameof(SharedApp))]
 public sealed class FriendReportTests(App app)
 {
@@ -27,7 +27,7 @@ public sealed class FriendReportTests(App app)
     }
 
     [Fact]
-    public async Task A_round_whose_only_check_was_taken_back_has_no_score()
+    public async Task A_mock_whose_only_check_was_taken_back_has_no_score()
     {
         var room = await _candidate.StartWith(_friend);
         await _friend.Act(room, "mark", ("place", "0.0"), ("mark", "met"));

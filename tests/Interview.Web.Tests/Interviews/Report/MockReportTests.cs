@@ -1,7 +1,7 @@
 using System.Net;
 using AngleSharp.Html.Dom;
 using Interview.Data.Mocks;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Interviews.Room;
@@ -86,7 +86,7 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
     }
 
     [Fact]
-    public async Task A_critique_of_a_round_with_a_partner_stays_text_and_only_the_candidate_sees_it()
+    public async Task A_critique_of_a_mock_with_a_partner_stays_text_and_only_the_candidate_sees_it()
     {
         var id = await Start("candidate");
         var room = $"/mock/sessions/{id}";
@@ -220,7 +220,7 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
     }
 
     private async Task<Guid> StartWithoutPartner() =>
-        StoredRounds.GetId(await app.StartConversation(_candidate, "lost-read"));
+        StoredMocks.GetId(await app.StartConversation(_candidate, "lost-read"));
 
     private async Task Note(Guid person, Guid id, MockEventKind kind) =>
         Assert.Equal(

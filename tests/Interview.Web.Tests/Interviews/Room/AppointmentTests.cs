@@ -2,7 +2,7 @@ using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Interviews.Room;
 
-/// <summary>Tests scheduling a round with a partner.</summary>
+/// <summary>Tests scheduling a session with a partner.</summary>
 [Collection(nameof(SharedApp))]
 public sealed class AppointmentTests(App app)
 {
@@ -52,6 +52,6 @@ public sealed class AppointmentTests(App app)
     }
 
     [Fact]
-    public async Task A_past_time_in_the_hidden_field_does_not_stop_a_solo_round() => Assert.StartsWith(
+    public async Task A_past_time_in_the_hidden_field_does_not_stop_a_solo_mock() => Assert.StartsWith(
         "/mock/sessions/", await _browser.StartMock(("when", "2040-01-09T18:00")), StringComparison.Ordinal);
 }

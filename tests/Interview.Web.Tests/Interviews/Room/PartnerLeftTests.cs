@@ -4,18 +4,18 @@ using Interview.Web.Tests.Interviews.Solo;
 
 namespace Interview.Web.Tests.Interviews.Room;
 
-/// <summary>What a candidate can do in a round whose matched partner has left.</summary>
+/// <summary>What a candidate can do in a session whose matched partner has left.</summary>
 [Collection(nameof(SharedApp))]
 public sealed class PartnerLeftTests(App app)
 {
     private readonly HttpClient _browser = app.CreateClient();
 
     [Fact]
-    public async Task The_round_continues_in_steps_from_its_stage_and_keeps_what_was_said()
+    public async Task The_mock_continues_in_steps_from_its_stage_and_keeps_what_was_said()
     {
         var room = await app.StartConversation(_browser);
         await _browser.Act(room, "say", ("text", "Do limits differ by plan?"));
-        await app.AddEvents(room, RoundAgenda.BeginStage(2));
+        await app.AddEvents(room, MockAgenda.BeginStage(2));
 
         await _browser.Act(room, "continue");
 
@@ -25,10 +25,10 @@ public sealed class PartnerLeftTests(App app)
     }
 
     [Fact]
-    public async Task A_round_that_has_reached_a_drill_can_only_be_finished()
+    public async Task A_mock_that_has_reached_a_drill_can_only_be_finished()
     {
         var room = await app.StartConversation(_browser);
-        await app.AddEvents(room, [RoundAgenda.Ask(4, 0)]);
+        await app.AddEvents(room, [MockAgenda.Ask(4, 0)]);
 
         var page = await _browser.Act(room, "continue");
 

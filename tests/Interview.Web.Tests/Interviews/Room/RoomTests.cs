@@ -1,10 +1,10 @@
 using System.Net;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Interviews.Room;
 
-/// <summary>Starting a round, and following its room.</summary>
+/// <summary>Starting a session, and following its room.</summary>
 [Collection(nameof(SharedApp))]
 public sealed class RoomTests(App app)
 {
@@ -31,7 +31,7 @@ public sealed class RoomTests(App app)
     {
         var room = await _browser.StartMock(("minutes", minutes), ("level", level));
 
-        var session = (await app.LoadSolo(room)).Round.Session;
+        var session = (await app.LoadSolo(room)).MockState.Session;
 
         Assert.Equal((length, rehearsed), (session.Minutes, session.Level));
     }

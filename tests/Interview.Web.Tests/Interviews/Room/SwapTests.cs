@@ -3,7 +3,7 @@ using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Interviews.Room;
 
-/// <summary>Two friends swap roles after a round.</summary>
+/// <summary>Two friends swap roles after a session.</summary>
 [Collection(nameof(SharedApp))]
 public sealed class SwapTests(App app)
 {
@@ -15,7 +15,7 @@ public sealed class SwapTests(App app)
     [Fact]
     public async Task An_open_report_hears_of_a_swap_and_the_room_and_report_offer_the_next_turn()
     {
-        var room = await FinishRound();
+        var room = await FinishSession();
         var watcher = (await _candidate.Page($"{room}/report")).QuerySelector("next-turn")!;
         Assert.Equal($"{room}/changes", watcher.GetAttribute("data-follows"));
         using var open = await OpenRoom.Follow(_candidate, room);
@@ -34,7 +34,7 @@ public sealed class SwapTests(App app)
     [Fact]
     public async Task The_new_interviewer_is_here_only_once_they_have_followed()
     {
-        var room = await FinishRound();
+        var room = await FinishSession();
 
         var next = await Swap(_interviewer, room);
 
@@ -48,7 +48,7 @@ public sealed class SwapTests(App app)
     [Fact]
     public async Task Going_to_the_next_turn_twice_does_not_take_the_partners_seat()
     {
-        var room = await FinishRound();
+        var room = await FinishSession();
         var next = await Swap(_candidate, room);
 
         Assert.Equal(next, await Swap(_candidate, room));
@@ -64,7 +64,7 @@ public sealed class SwapTests(App app)
         return answer.Target()!;
     }
 
-    private async Task<string> FinishRound()
+    private async Task<string> FinishSession()
     {
         var room = await _candidate.StartWith(_interviewer);
         using var ended = await _interviewer.Send($"{room}/act", ("act", "end"));

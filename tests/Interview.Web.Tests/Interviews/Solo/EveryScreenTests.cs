@@ -12,7 +12,7 @@ public sealed class EveryScreenTests(App app)
 {
     private readonly HttpClient _browser = app.CreateClient();
 
-    public static TheoryData<string, string, bool> Rounds =>
+    public static TheoryData<string, string, bool> Sessions =>
     [
         .. Sweep.Sample(ShippedContent.Bank.Mocks).Select(mock => (mock.Slug, "alone", false)),
         ("url-shortener", "alone", true),
@@ -21,7 +21,7 @@ public sealed class EveryScreenTests(App app)
         ("url-shortener", "drills", true),
     ];
 
-    [Theory, MemberData(nameof(Rounds))]
+    [Theory, MemberData(nameof(Sessions))]
     public async Task Every_screen_has_its_button_and_no_answer_that_is_still_open(
         string mock, string mode, bool isRight)
     {
@@ -29,7 +29,7 @@ public sealed class EveryScreenTests(App app)
         var room = await _browser.StartSolo(mock, mode);
         var solo = await app.LoadSolo(room);
         var total = solo.Score.Total;
-        using var drawn = await _browser.Send($"{room}/papers/Board", ("text", candidate.Draw(solo.Round.Mock)));
+        using var drawn = await _browser.Send($"{room}/papers/Board", ("text", candidate.Draw(solo.MockState.Mock)));
         var page = await _browser.Page(room);
 
         while (solo.Current is { } state)
@@ -61,7 +61,7 @@ public sealed class EveryScreenTests(App app)
     private static IEnumerable<string?> ListSecrets(StepState state) => state.Step.Kind switch
     {
         StepKind.Clarify when state.Events.IsEmpty => new ClarifyStep(state.Solo).KeyFacts.Select(fact => fact.Says),
-        StepKind.Estimate when state.Events.IsEmpty => state.Round.Script.Numbers.Select(number => number.Working),
+        StepKind.Estimate when state.Events.IsEmpty => state.MockState.Script.Numbers.Select(number => number.Working),
         _ when state is { Step.IsSpoken: true, Events.IsEmpty: true } && new SpokenStep(state).Question is var asked =>
             [.. asked.Checks, asked.Easier?.Ask, asked.Harder?.Ask, asked.Harder?.Answer],
         StepKind.Prediction when new DrillStep(state) is { IsOver: false } drill =>

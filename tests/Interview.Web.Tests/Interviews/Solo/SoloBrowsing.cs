@@ -7,7 +7,7 @@ using Interview.Web.Tests.Interviews.Room;
 
 namespace Interview.Web.Tests.Interviews.Solo;
 
-/// <summary>Extension methods that take a solo round without JavaScript.</summary>
+/// <summary>Extension methods that take a solo mock without JavaScript.</summary>
 internal static class SoloBrowsing
 {
     public static Task<string> StartSolo(

@@ -58,7 +58,7 @@ public sealed class SoloReportTests(App app)
     }
 
     [Fact]
-    public async Task A_silent_round_says_so_in_the_report_and_on_Progress_and_its_misses_are_on_todays_list()
+    public async Task A_silent_mock_says_so_in_the_report_and_on_Progress_and_its_misses_are_on_todays_list()
     {
         var room = await _browser.StartSolo("payments");
         await _browser.Step(await _browser.SkipTo(room, "point-1"), "reveal");

@@ -29,7 +29,7 @@ public sealed class SoloStepTests(App app)
 
         page = await _browser.Step(page, "answer", ("intent", offer));
 
-        Assert.Equal((await app.LoadSolo(room)).Round.Script.Find(offer)!.Says, page.Read(".reply p + p"));
+        Assert.Equal((await app.LoadSolo(room)).MockState.Script.Find(offer)!.Says, page.Read(".reply p + p"));
         Assert.Null(page.QuerySelector("[name=intent]"));
     }
 
@@ -155,7 +155,7 @@ public sealed class SoloStepTests(App app)
     [Theory]
     [InlineData("reveal", "12 seconds behind")]
     [InlineData("end", "are 2 seconds behind")]
-    public async Task The_next_round_asks_a_variant_only_if_the_answer_was_shown(string act, string setup)
+    public async Task The_next_mock_asks_a_variant_only_if_the_answer_was_shown(string act, string setup)
     {
         await _browser.Step(await _browser.StartSolo(mode: "drills"), act);
 

@@ -1,7 +1,7 @@
 using System.Net;
 using AngleSharp.Html.Dom;
 using Interview.Data;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Interviews.Room;
 using Interview.Web.Tests.Interviews.Solo;
@@ -24,16 +24,17 @@ public sealed class FrozenReportTests(App app) : IClassFixture<App>
     public async Task A_report_shows_its_candidate_what_it_showed_before(string name)
     {
         var mock = OldMock.Get(name);
-        var round = mock.Load();
+        var session = mock.Load();
         var room = await Store(mock);
 
         await Upgrade();
 
         var report = await _candidate.Page($"{room}/report");
-        var said = round.Events.Where(stored => stored.Kind == MockEventKind.Said).Select(stored => stored.Text);
-        var notes = round.Papers.Where(paper => paper.Key != MockDocument.Board).Select(paper => paper.Value.Text);
+        var said = session.Events.Where(stored => stored.Kind == MockEventKind.Said).Select(stored => stored.Text);
+        var notes = session.Papers.Where(paper => paper.Key != MockDocument.Board).Select(paper => paper.Value.Text);
         AssertShows(report, [.. mock.Shown, .. mock.Private, .. said, .. notes]);
-        Assert.Equal(round.Papers.ContainsKey(MockDocument.Board), report.QuerySelector(".board-picture") is not null);
+        Assert.Equal(
+            session.Papers.ContainsKey(MockDocument.Board), report.QuerySelector(".board-picture") is not null);
         var listed = (await _candidate.Page("/progress")).Read($".score-row[href='{room}/report']");
         Assert.EndsWith(mock.Progress ?? "Not scored", listed, StringComparison.Ordinal);
         Assert.Null((await _candidate.Page("/mock")).QuerySelector(".open"));
@@ -117,7 +118,7 @@ public sealed class FrozenReportTests(App app) : IClassFixture<App>
             UPDATE mock_events SET text = iif(kind = 'Started', '3', json_set(text, '$.hasDefend', json('true')))
             WHERE upper(session_id) = upper($id)
             """,
-            ("$id", $"{StoredRounds.GetId(room)}"));
+            ("$id", $"{StoredMocks.GetId(room)}"));
 
         await Upgrade();
 
@@ -160,7 +161,7 @@ public sealed class FrozenReportTests(App app) : IClassFixture<App>
     /// <summary>Creates a room that hasn't started, fills it as the earlier release did, and returns its URL.</summary>
     private async Task<string> Store(OldMock mock)
     {
-        var round = mock.Load();
+        var session = mock.Load();
         var room = await _candidate.StartMock(("partner", "candidate"));
         if (mock.HasPartner)
         {
@@ -171,10 +172,10 @@ public sealed class FrozenReportTests(App app) : IClassFixture<App>
             await Update(room, "invite_key = NULL");
         }
 
-        await Update(room, $"mock = 'url-shortener', level = '{round.Level}', minutes = 45, last_change = 1000");
+        await Update(room, $"mock = 'url-shortener', level = '{session.Level}', minutes = 45, last_change = 1000");
 
-        // Rounds have had a snapshot since they've had a grading version.
-        if (round.Events[0].Text.Length > 0)
+        // Sessions have had a snapshot since they've had a grading version.
+        if (session.Events[0].Text.Length > 0)
         {
             await app.Query(
                 """
@@ -185,12 +186,12 @@ public sealed class FrozenReportTests(App app) : IClassFixture<App>
             await Update(room, "content_hash = 'format 6'");
         }
 
-        foreach (var stored in round.Events)
+        foreach (var stored in session.Events)
         {
             await AddEvent(room, stored);
         }
 
-        foreach (var (kind, document) in round.Papers)
+        foreach (var (kind, document) in session.Papers)
         {
             await AddDocument(room, kind, document);
         }
@@ -203,7 +204,7 @@ public sealed class FrozenReportTests(App app) : IClassFixture<App>
         INSERT INTO mock_events (session_id, number, at, "by", kind, text)
         VALUES (upper($id), $number, $at, $by, $kind, $text)
         """,
-        ("$id", $"{StoredRounds.GetId(room)}"),
+        ("$id", $"{StoredMocks.GetId(room)}"),
         ("$number", stored.Number),
         ("$at", stored.At.ToUnixTimeMilliseconds()),
         ("$by", $"{stored.By}"),
@@ -212,11 +213,11 @@ public sealed class FrozenReportTests(App app) : IClassFixture<App>
 
     private Task<object?> AddDocument(string room, MockDocument kind, DocumentText document) => app.Query(
         "INSERT INTO mock_papers (session_id, paper, text, number) VALUES (upper($id), $kind, $text, $number)",
-        ("$id", $"{StoredRounds.GetId(room)}"),
+        ("$id", $"{StoredMocks.GetId(room)}"),
         ("$kind", $"{kind}"),
         ("$text", document.Text),
         ("$number", document.Number));
 
     private Task<object?> Update(string room, string assignments) => app.Query(
-        $"UPDATE mock_sessions SET {assignments} WHERE upper(id) = upper($id)", ("$id", $"{StoredRounds.GetId(room)}"));
+        $"UPDATE mock_sessions SET {assignments} WHERE upper(id) = upper($id)", ("$id", $"{StoredMocks.GetId(room)}"));
 }

@@ -1,14 +1,15 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Interview.Architecture.Tests;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 
 namespace Interview.Web.Tests.Interviews.Upgrades;
 
 /// <summary>A mock on the URL shortener as a release stored it, and what the app showed for it then.</summary>
 /// <remarks>
-/// Releases played the rounds in the two text files, which never change. <c>old-mocks.json</c> makes variants of them.
-/// Its expected values were read from the pages of the last version that graded such a round when it was opened.
+/// Releases played the sessions in the two text files, which never change. <c>old-mocks.json</c> makes variants of
+/// them.
+/// Its expected values were read from the pages of the last version that graded such a session when it was opened.
 /// </remarks>
 internal sealed record OldMock(string Name, string[] Shown)
 {
@@ -43,12 +44,12 @@ internal sealed record OldMock(string Name, string[] Shown)
 
     public static OldMock Get(string name) => All.Single(mock => mock.Name == name);
 
-    public StoredRound Load()
+    public StoredMock Load()
     {
-        var round = File is null
-            ? new StoredRound(InterviewLevel.Mid, Events: [], Papers: [])
-            : JsonSerializer.Deserialize<StoredRound>(ReadLines(File)[Line - 1], Json)!;
-        var events = round.Events
+        var session = File is null
+            ? new StoredMock(InterviewLevel.Mid, Events: [], Papers: [])
+            : JsonSerializer.Deserialize<StoredMock>(ReadLines(File)[Line - 1], Json)!;
+        var events = session.Events
             .TakeWhile(stored => StopsAt is null || !stored.Text.StartsWith(StopsAt, StringComparison.Ordinal))
             .ToList();
         if (Version is not null)
@@ -67,12 +68,12 @@ internal sealed record OldMock(string Name, string[] Shown)
                 parts.ElementAtOrDefault(2) ?? ""));
         }
 
-        return round with { Events = [.. events] };
+        return session with { Events = [.. events] };
     }
 
     private static string[] ReadLines(string file) => System.IO.File.ReadAllLines(
         Path.Combine(Repository.Root, "tests", "Interview.Web.Tests", "Interviews", "Upgrades", file));
 
-    internal sealed record StoredRound(
+    internal sealed record StoredMock(
         InterviewLevel Level, MockEvent[] Events, Dictionary<MockDocument, DocumentText> Papers);
 }

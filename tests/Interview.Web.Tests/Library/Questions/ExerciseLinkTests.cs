@@ -1,4 +1,4 @@
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Questions.Kinds.Code;
 using Interview.Web.Library.Search;
 using Interview.Web.Study.Offline;

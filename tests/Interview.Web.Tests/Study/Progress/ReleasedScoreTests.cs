@@ -2,7 +2,7 @@ using Interview.Architecture.Tests;
 using Interview.Data.Learning;
 using Interview.Data.Mocks;
 using Interview.Data.Sessions;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Practice.Learning;
 using Interview.Practice.Scoring;
 using Interview.Questions;
@@ -39,11 +39,11 @@ public sealed class ReleasedScoreTests(ITestOutputHelper output)
             var rows = await reader.LoadTries(day, (await reader.Load(day, Cancel)).Rows);
             await AssertSittings(app, user, rows);
             await AssertPractice(services, day, rows);
-            var rounds = await services.GetRequiredService<MockSummaries>().ListForUser(user, Cancel);
+            var mockSessions = await services.GetRequiredService<MockSummaries>().ListForUser(user, Cancel);
             var bank = services.GetRequiredService<QuestionBank>();
             Assert.All(
-                rounds.Where(round => round.IsEnded && bank.FindExercise(round) is null),
-                round => Assert.Contains(rows, row => row.Id == $"{round.Id}"));
+                mockSessions.Where(mockSession => mockSession.IsEnded && bank.FindExercise(mockSession) is null),
+                mockSession => Assert.Contains(rows, row => row.Id == $"{mockSession.Id}"));
             rows.ForEach(row => output.WriteLine($"{row.Kind} {row.Title}: {ScoreText.FormatResult(row)}"));
             rowCount += rows.Count;
         }

@@ -1,6 +1,6 @@
 using Interview.Architecture.Tests;
 using Interview.Data.Sessions;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Practice.Scoring;
 using Interview.Web.Study.Quizzes;
 using Interview.Web.Study.Results;

@@ -1,5 +1,5 @@
 using Interview.Architecture.Tests;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Practice.Coaching;
 using Interview.Practice.Explain;
 using Interview.Questions;

@@ -1,5 +1,5 @@
 using Interview.Architecture.Tests;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Questions;
 using Interview.Questions.Kinds.Drills;
 using Interview.Questions.Kinds.Open;

@@ -13,10 +13,10 @@ internal static class EstimateChecker
     private const int MaxWrongValues = 1;
 
     /// <summary>The first sentence with the correct number, or null.</summary>
-    public static EstimateAttempt? FindCorrect(OldRound round, ExpectedNumber expected)
+    public static EstimateAttempt? FindCorrect(OldMock oldMock, ExpectedNumber expected)
     {
         var wrongAttempts = new List<EstimateAttempt>();
-        foreach (var message in ListAttempts(round, expected).GroupBy(attempt => attempt.Source.Line?.Number))
+        foreach (var message in ListAttempts(oldMock, expected).GroupBy(attempt => attempt.Source.Line?.Number))
         {
             wrongAttempts.AddRange(message.Where(IsWrong));
             if (message.FirstOrDefault(attempt => Matches(attempt.Value, expected) && !IsGuess(attempt)) is { } correct)
@@ -34,24 +34,24 @@ internal static class EstimateChecker
             .Count() > MaxWrongValues;
 
         bool IsWrong(EstimateAttempt attempt) =>
-            !Matches(attempt.Value, expected) && !HasOtherMeaning(attempt.Estimate, expected, round.Script);
+            !Matches(attempt.Value, expected) && !HasOtherMeaning(attempt.Estimate, expected, oldMock.Script);
     }
 
     /// <summary>The likeliest attempt at a number that the candidate hasn't gotten right, or null.</summary>
-    public static StatedEstimate? FindIncorrect(OldRound round, ExpectedNumber expected)
+    public static StatedEstimate? FindIncorrect(OldMock oldMock, ExpectedNumber expected)
     {
-        if (FindCorrect(round, expected) is not null)
+        if (FindCorrect(oldMock, expected) is not null)
         {
             return null;
         }
 
         // Named attempts sort last, so they win over unnamed ones.
-        return ListAttempts(round, expected)
+        return ListAttempts(oldMock, expected)
             .Where(attempt => attempt.IsNamed || attempt.Estimate.Unit.Period == EstimateUnit.Second)
             .OrderBy(attempt => attempt.IsNamed)
             .Select(attempt => attempt.Estimate)
             .LastOrDefault(estimate => estimate is { IsOperand: false, IsAlternative: false }
-                && !MatchesAny(estimate, round.Script));
+                && !MatchesAny(estimate, oldMock.Script));
     }
 
     public static bool Matches(double value, ExpectedNumber expected) => expected.IsExact
@@ -90,24 +90,24 @@ internal static class EstimateChecker
     private static bool IsRoughlyBetween(double value, double from, double to) =>
         value * RoundingFactor >= from && value <= to * RoundingFactor;
 
-    private static IEnumerable<EstimateAttempt> ListAttempts(OldRound round, ExpectedNumber expected) => round.Lines
+    private static IEnumerable<EstimateAttempt> ListAttempts(OldMock oldMock, ExpectedNumber expected) => oldMock.Lines
         .Where(line => line.IsCandidates)
-        .SelectMany(line => ListAttempts(round, expected, line.Stated, line))
-        .Concat(round.Written.SelectMany(document => ListAttempts(round, expected, document, line: null)));
+        .SelectMany(line => ListAttempts(oldMock, expected, line.Stated, line))
+        .Concat(oldMock.Written.SelectMany(document => ListAttempts(oldMock, expected, document, line: null)));
 
     private static IEnumerable<EstimateAttempt> ListAttempts(
-        OldRound round, ExpectedNumber expected, Utterance text, OldLine? line)
+        OldMock oldMock, ExpectedNumber expected, Utterance text, OldLine? line)
     {
         var question = line?.RepliesTo?.Cue;
         var isAnswer = question?.About == expected.Of
-            || round.FindPoint(question)?.Numbers.Contains(expected) == true;
-        var isSizing = isAnswer || line is null || line.Stage < round.DesignStage;
+            || oldMock.FindPoint(question)?.Numbers.Contains(expected) == true;
+        var isSizing = isAnswer || line is null || line.Stage < oldMock.DesignStage;
         return from sentence in text.Sentences
                where !sentence.Numbers.IsEmpty
                from estimate in EstimateReader.Read(sentence)
                let value = estimate.ConvertTo(expected, isAnswer)
                where value is not null && (!estimate.IsPerMachine || IsShare(expected))
-               let isAbout = estimate.IsAbout(expected, round.Script)
+               let isAbout = estimate.IsAbout(expected, oldMock.Script)
                where isAbout ?? isSizing
                select new EstimateAttempt((line, sentence), estimate, value.Value, IsNamed: isAbout == true);
     }

@@ -3,7 +3,7 @@ using Interview.Questions.Scripts;
 
 namespace Interview.Data.Upgrades.FrozenReports.Estimates;
 
-/// <summary>How data format 3 graded estimates. It never changes, so that those rounds keep their marks.</summary>
+/// <summary>How data format 3 graded estimates. It never changes, so that those sessions keep their marks.</summary>
 internal static partial class LegacyEstimateChecker
 {
     /// <summary>Differences within this factor count as rounding.</summary>

@@ -1,31 +1,31 @@
 using Interview.Mocks.Conversation;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Questions.Scripts;
 
 namespace Interview.Data.Upgrades.FrozenReports.Grading;
 
-/// <summary>Reviews a round that the candidate's own assistant conducted: the app's tests, and its marks.</summary>
+/// <summary>Reviews a session that the candidate's own assistant conducted: the app's tests, and its marks.</summary>
 internal static class AssistantMarks
 {
-    public static RoundReview ToReview(OldRound round, OldReviewLog log)
+    public static MockReview ToReview(OldMock oldMock, OldReviewLog log)
     {
-        var review = new RoundReview(Points: [], Flags: [], Dives: [], Drills: [])
+        var review = new MockReview(Points: [], Flags: [], Dives: [], Drills: [])
         {
-            Tests = [.. TestedAnswer.ListForDrills(round)],
+            Tests = [.. TestedAnswer.ListForDrills(oldMock)],
         };
         if (log.Model is not { IsTextOnly: false } model)
         {
             return review;
         }
 
-        var dives = RoundAgenda.ListDives(round.Current).ToList();
-        var points = round.Script.Points
+        var dives = MockAgenda.ListDives(oldMock.Current).ToList();
+        var points = oldMock.Script.Points
             .Where(point => point.Drills != DrillPart.Fix)
             .Where(point => point.Dive is not { } dive || dives.Contains(dive));
         return review with
         {
-            Points = [.. points.Select(point => GradePoint(round, point, model))],
-            Flags = [.. ListFlags(round, model)],
+            Points = [.. points.Select(point => GradePoint(oldMock, point, model))],
+            Flags = [.. ListFlags(oldMock, model)],
             Dives =
             [
                 .. from pick in model.Dives
@@ -35,18 +35,18 @@ internal static class AssistantMarks
         };
     }
 
-    private static GradedPoint GradePoint(OldRound round, RubricPoint point, ModelReview model)
+    private static GradedPoint GradePoint(OldMock oldMock, RubricPoint point, ModelReview model)
     {
         var place = MockPlace.Of(point);
-        var unheard = round.Keys.FindText(point, "unheard") ?? $"the point “{point.Text.TrimEnd('.')}”";
+        var unheard = oldMock.Keys.FindText(point, "unheard") ?? $"the point “{point.Text.TrimEnd('.')}”";
         var lack = $"your assistant didn't hear {unheard}";
         return new GradedPoint(place, model.Marks.GetValueOrDefault($"{place}"), IsCorrected: false, lack, point.Read);
     }
 
-    private static IEnumerable<GradedFlag> ListFlags(OldRound round, ModelReview model) =>
-        from flag in round.Script.Flags.Index()
+    private static IEnumerable<GradedFlag> ListFlags(OldMock oldMock, ModelReview model) =>
+        from flag in oldMock.Script.Flags.Index()
         let id = GradeEvidence.FormatFlagId(flag.Index)
         where model.Marks.ContainsKey(id)
-        let lack = $"your assistant says that {OldRound.DescribeFlag(flag.Item)}"
+        let lack = $"your assistant says that {OldMock.DescribeFlag(flag.Item)}"
         select new GradedFlag(id, model.Marks[id], IsRemoved: false, lack, flag.Item.Read);
 }

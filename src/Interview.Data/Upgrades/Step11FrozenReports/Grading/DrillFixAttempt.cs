@@ -1,12 +1,12 @@
 using System.Collections.Immutable;
-using Interview.Mocks.Rounds;
 using Interview.Mocks.Runs;
+using Interview.Mocks.Sessions;
 using Interview.Questions.Mocks;
 using Interview.Simulation.Scenarios;
 
 namespace Interview.Data.Upgrades.FrozenReports.Grading;
 
-/// <summary>A fix made by editing the settings of a drill, as rounds up to data format 3 store it.</summary>
+/// <summary>A fix made by editing the settings of a drill, as sessions up to data format 3 store it.</summary>
 /// <param name="Place">The drill.</param>
 /// <param name="Scenario">What it runs.</param>
 /// <param name="Broken">The settings of its run.</param>

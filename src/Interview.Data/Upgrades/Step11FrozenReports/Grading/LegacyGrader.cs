@@ -1,21 +1,21 @@
 using System.Collections.Immutable;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Questions.Scripts;
 
 namespace Interview.Data.Upgrades.FrozenReports.Grading;
 
-/// <summary>Keeps the results of rounds from data format 3, where whatever was heard counted.</summary>
+/// <summary>Keeps the results of sessions from data format 3, where whatever was heard counted.</summary>
 internal static class LegacyGrader
 {
-    public static GradedPoint GradePoint(OldRound round, RubricPoint point, GradedPoint graded) => graded with
+    public static GradedPoint GradePoint(OldMock oldMock, RubricPoint point, GradedPoint graded) => graded with
     {
         Proof = graded.IsCorrected ? graded.Proof : graded.Suggestion,
-        Lack = round.Keys.FindText(point, "open") ?? $"you missed “{point.Text.TrimEnd('.')}”",
-        IsWeighed = point.Stage > 0 && point.Stage < round.LastStage,
+        Lack = oldMock.Keys.FindText(point, "open") ?? $"you missed “{point.Text.TrimEnd('.')}”",
+        IsWeighed = point.Stage > 0 && point.Stage < oldMock.LastStage,
     };
 
     public static ImmutableArray<GradedDrill> GradeDrills(
-        OldRound round, RuleFindings findings, ImmutableArray<GradedPoint> points)
+        OldMock oldMock, RuleFindings findings, ImmutableArray<GradedPoint> points)
     {
         return ImmutableArray.CreateRange(findings.Drills, answer => new GradedDrill(
             answer.Number,
@@ -26,7 +26,7 @@ internal static class LegacyGrader
         // A correction to a point such as "Says what it costs" also applies to its drill.
         GradeEvidence? FindEvidence(int drill, DrillPart part, MatchedQuote? heard)
         {
-            var point = FindGradedPoint(round, points, part);
+            var point = FindGradedPoint(oldMock, points, part);
             if (point is null)
             {
                 return GradeEvidence.From(heard);
@@ -44,13 +44,13 @@ internal static class LegacyGrader
                 return GradeEvidence.From(heard);
             }
 
-            return AnswersDrill(round, point.Proof, drill) ? point.Proof : null;
+            return AnswersDrill(oldMock, point.Proof, drill) ? point.Proof : null;
         }
     }
 
-    private static GradedPoint? FindGradedPoint(OldRound round, ImmutableArray<GradedPoint> points, DrillPart part)
+    private static GradedPoint? FindGradedPoint(OldMock oldMock, ImmutableArray<GradedPoint> points, DrillPart part)
     {
-        var rubricPoint = round.Script.Points.FirstOrDefault(point => point.Drills == part);
+        var rubricPoint = oldMock.Script.Points.FirstOrDefault(point => point.Drills == part);
         if (rubricPoint is null)
         {
             return null;
@@ -59,9 +59,9 @@ internal static class LegacyGrader
         return points.FirstOrDefault(graded => graded.Place == MockPlace.Of(rubricPoint));
     }
 
-    private static bool AnswersDrill(OldRound round, GradeEvidence? proof, int drill)
+    private static bool AnswersDrill(OldMock oldMock, GradeEvidence? proof, int drill)
     {
-        var question = round.Lines.FirstOrDefault(line => line.Number == proof?.Line)?.RepliesTo?.Cue;
+        var question = oldMock.Lines.FirstOrDefault(line => line.Number == proof?.Line)?.RepliesTo?.Cue;
         return question?.Move is OldCueKind.Curveball or OldCueKind.Run or OldCueKind.Price && question.Number == drill;
     }
 }

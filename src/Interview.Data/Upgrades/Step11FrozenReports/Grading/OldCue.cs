@@ -1,5 +1,5 @@
 using System.Globalization;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 
 namespace Interview.Data.Upgrades.FrozenReports.Grading;
 

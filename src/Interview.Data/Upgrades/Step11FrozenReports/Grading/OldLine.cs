@@ -1,11 +1,11 @@
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Questions.Scripts;
 
 namespace Interview.Data.Upgrades.FrozenReports.Grading;
 
-/// <summary>One line of a round's conversation.</summary>
+/// <summary>One line of a session's conversation.</summary>
 /// <param name="Event">The underlying event.</param>
-/// <param name="At">The elapsed time on the round's clock.</param>
+/// <param name="At">The elapsed time on the session's clock.</param>
 /// <param name="Stage">The stage's index.</param>
 /// <param name="Words">The text, or empty for a silent cue or a fix submitted through the form.</param>
 /// <param name="Cue">Why the interviewer said it; null for the candidate's lines.</param>

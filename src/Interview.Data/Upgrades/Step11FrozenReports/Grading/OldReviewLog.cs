@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Mocks.Verdicts;
 
 namespace Interview.Data.Upgrades.FrozenReports.Grading;
 
-/// <summary>The review events of a solo round: deep dive picks, corrections, a model's review, and results.</summary>
+/// <summary>The review events of a solo mock: deep dive picks, corrections, a model's review, and results.</summary>
 /// <remarks>
 /// Each is a <see cref="MockEventKind.Reviewed"/> event with a tag, a space, and JSON. The latest wins.
 /// </remarks>
@@ -24,7 +24,7 @@ internal sealed class OldReviewLog(IEnumerable<MockEvent> events)
     public ModelReview? Model => field ??= ReadAll<ModelReview>(ModelTag).LastOrDefault();
 
     /// <summary>The verdict after the last change. Null before the first, and up to data format 4.</summary>
-    public RoundVerdict? Verdict => field ??= ReadAll<RoundVerdict>(VerdictTag).LastOrDefault();
+    public MockVerdict? Verdict => field ??= ReadAll<MockVerdict>(VerdictTag).LastOrDefault();
 
     /// <summary>The verdict's summary after the last change; null before the first one.</summary>
     public OldResult? Result => field ??= ReadAll<OldResult>(ResultTag).LastOrDefault();
@@ -62,7 +62,9 @@ internal sealed record DivePick(int Dive, int Level)
 /// <param name="IsUndone">Whether this entry undoes an earlier correction.</param>
 internal sealed record GradeCorrection(string Id, GradeEvidence? Claim, bool IsUndone = false);
 
-/// <summary>A model's findings about a round. Its quotes are verified, unless it conducted the round itself.</summary>
+/// <summary>
+/// A model's findings about a session. Its quotes are verified, unless it conducted the session itself.
+/// </summary>
 /// <param name="Marks">The evidence, keyed by rubric point position or red flag ID.</param>
 /// <param name="Dives">The level that the model suggests for each deep dive.</param>
 /// <param name="Best">The strongest thing that the candidate said, in reviews from earlier releases.</param>
@@ -83,6 +85,6 @@ internal sealed record ModelReview(
     public bool IsTextOnly { get; init; }
 }
 
-/// <summary>What a report needs of a stored <see cref="RoundResult"/>.</summary>
+/// <summary>What a report needs of a stored <see cref="MockResult"/>.</summary>
 /// <param name="Headline">The hiring decision, if any.</param>
-internal sealed record OldResult(string? Headline, ImmutableArray<RoundNextStep> Next);
+internal sealed record OldResult(string? Headline, ImmutableArray<MockNextStep> Next);

@@ -1,13 +1,13 @@
 using System.Collections.Immutable;
 using Interview.Mocks.Conversation;
 using Interview.Mocks.Designs;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Questions.Mocks;
 using Interview.Questions.Scripts;
 
 namespace Interview.Data.Upgrades.FrozenReports.Grading;
 
-/// <summary>Reads the events of a round as a conversation, up to where its steps begin.</summary>
+/// <summary>Reads the events of a session as a conversation, up to where its steps begin.</summary>
 internal sealed class OldTranscript
 {
     private readonly MockInterview _mock;

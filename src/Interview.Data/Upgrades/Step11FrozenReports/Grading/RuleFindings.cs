@@ -1,11 +1,11 @@
 using System.Collections.Immutable;
 using Interview.Data.Upgrades.FrozenReports.Estimates;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Questions.Scripts;
 
 namespace Interview.Data.Upgrades.FrozenReports.Grading;
 
-/// <summary>What the rules detected in a round.</summary>
+/// <summary>What the rules detected in a session.</summary>
 /// <param name="Points">The points of the rubric that were met.</param>
 /// <param name="OpenFlags">The red flags that the candidate didn't retract when challenged.</param>
 /// <param name="Drills">The drills that were thrown, in order.</param>
@@ -17,25 +17,25 @@ internal sealed record RuleFindings(
     /// <summary>Anything shorter is just a buzzword, unless it answers a question.</summary>
     private const int MinWords = 4;
 
-    public static RuleFindings Collect(OldRound round)
+    public static RuleFindings Collect(OldMock oldMock)
     {
         ImmutableArray<DrillAnswer> drills =
-            [.. round.ListAsked(OldCueKind.Curveball).Select(number => GetDrillAnswer(round, number))];
-        var points = from point in round.Script.Points
-                     let evidence = FindEvidence(round, point) ?? FindInDrills(point, drills)
+            [.. oldMock.ListAsked(OldCueKind.Curveball).Select(number => GetDrillAnswer(oldMock, number))];
+        var points = from point in oldMock.Script.Points
+                     let evidence = FindEvidence(oldMock, point) ?? FindInDrills(point, drills)
                      where evidence is not null
                      select KeyValuePair.Create(MockPlace.Of(point), evidence);
-        return new RuleFindings(points.ToDictionary(), [.. ListOpenFlags(round)], drills);
+        return new RuleFindings(points.ToDictionary(), [.. ListOpenFlags(oldMock)], drills);
     }
 
     /// <summary>The evidence for a point: the first unprompted statement, or else the first prompted one.</summary>
-    private static MatchedQuote? FindEvidence(OldRound round, RubricPoint point)
+    private static MatchedQuote? FindEvidence(OldMock oldMock, RubricPoint point)
     {
-        var question = FindQuestionAbout(round, point);
-        var lines = round.Lines.Where(line => line.IsCandidates);
-        var documents = round.Written;
+        var question = FindQuestionAbout(oldMock, point);
+        var lines = oldMock.Lines.Where(line => line.IsCandidates);
+        var documents = oldMock.Written;
 
-        var isDrillOnly = round.IsLegacy && point.Stage == round.LastStage;
+        var isDrillOnly = oldMock.IsLegacy && point.Stage == oldMock.LastStage;
         if (isDrillOnly)
         {
             lines = lines.Where(line =>
@@ -53,20 +53,21 @@ internal sealed record RuleFindings(
                       select new MatchedQuote(Line: null, sentence.Text, IsHelped: question is not null);
         return spoken
             .Concat(written)
-            .Concat(FindInEstimates(round, point, question))
-            .Concat(FindInQuestions(round, point))
+            .Concat(FindInEstimates(oldMock, point, question))
+            .Concat(FindInQuestions(oldMock, point))
             .MinBy(quote => quote.IsHelped);
 
-        bool IsHeard(Utterance text) => round.IsLegacy ? point.Heard.AreIn(text) : round.Listener.Detects(point, text);
+        bool IsHeard(Utterance text) =>
+            oldMock.IsLegacy ? point.Heard.AreIn(text) : oldMock.Listener.Detects(point, text);
     }
 
     /// <summary>The answer to a drill so far.</summary>
-    private static DrillAnswer GetDrillAnswer(OldRound round, int number)
+    private static DrillAnswer GetDrillAnswer(OldMock oldMock, int number)
     {
-        var drill = round.Script.Drills[number];
-        var holdsLine = round.GetLines(OldCueKind.Holds).FirstOrDefault(line => line.Cue!.Number == number);
-        var fixes = new Phrases(round.Keys.ListFixes(number).SelectMany(fix => fix.Heard.Written));
-        var beforeHolds = round.Lines.Where(line => line.IsCandidates && line.Number < holdsLine?.Number).ToList();
+        var drill = oldMock.Script.Drills[number];
+        var holdsLine = oldMock.GetLines(OldCueKind.Holds).FirstOrDefault(line => line.Cue!.Number == number);
+        var fixes = new Phrases(oldMock.Keys.ListFixes(number).SelectMany(fix => fix.Heard.Written));
+        var beforeHolds = oldMock.Lines.Where(line => line.IsCandidates && line.Number < holdsLine?.Number).ToList();
 
         var cause = FindFirstMatch(drill.Cause, ListReplies(OldCueKind.Curveball));
 
@@ -83,20 +84,21 @@ internal sealed record RuleFindings(
 
         bool StatesFix(OldLine line) => fixes.AreAffirmedIn(line.Stated);
 
-        IEnumerable<OldLine> ListReplies(params OldCueKind[] moves) => round.Lines.Where(line =>
+        IEnumerable<OldLine> ListReplies(params OldCueKind[] moves) => oldMock.Lines.Where(line =>
             line is { IsCandidates: true, RepliesTo.Cue: { } cue } && moves.Contains(cue.Move) && cue.Number == number);
 
         MatchedQuote? FindFirstMatch(Phrases phrases, IEnumerable<OldLine> lines) => lines
-            .Where(line => round.IsLegacy ? phrases.AreIn(line.Stated) : round.Listener.Detects(phrases, line.Stated))
+            .Where(
+                line => oldMock.IsLegacy ? phrases.AreIn(line.Stated) : oldMock.Listener.Detects(phrases, line.Stated))
             .Select(line => new MatchedQuote(line, ExtractQuote(phrases, line.Stated), IsHelped: false))
             .FirstOrDefault();
     }
 
     /// <summary>The estimates that meet a point, or null unless all of them are in the right range.</summary>
-    public static MatchedQuote? FindEstimates(OldRound round, RubricPoint point) =>
-        FindInEstimates(round, point, FindQuestionAbout(round, point)).FirstOrDefault();
+    public static MatchedQuote? FindEstimates(OldMock oldMock, RubricPoint point) =>
+        FindInEstimates(oldMock, point, FindQuestionAbout(oldMock, point)).FirstOrDefault();
 
-    private static OldLine? FindQuestionAbout(OldRound round, RubricPoint point) => round
+    private static OldLine? FindQuestionAbout(OldMock oldMock, RubricPoint point) => oldMock
         .GetLines(OldCueKind.Point, OldCueKind.LastPoint)
         .FirstOrDefault(line => line.Cue!.About == $"{MockPlace.Of(point)}");
 
@@ -104,13 +106,13 @@ internal sealed record RuleFindings(
         || line.RepliesTo?.Cue!.Move is OldCueKind.Flag or OldCueKind.Easier or OldCueKind.Then or OldCueKind.Number;
 
     /// <summary>Matches once all of a point's numbers have been stated. The last one completes it.</summary>
-    private static IEnumerable<MatchedQuote> FindInEstimates(OldRound round, RubricPoint point, OldLine? question)
+    private static IEnumerable<MatchedQuote> FindInEstimates(OldMock oldMock, RubricPoint point, OldLine? question)
     {
-        var sentences = ListSentences(round);
+        var sentences = ListSentences(oldMock);
         var found = point.Numbers
-            .Select(number => round.IsLegacy
+            .Select(number => oldMock.IsLegacy
                 ? sentences.FirstOrDefault(entry => LegacyEstimateChecker.Matches(entry.Sentence, number))
-                : EstimateChecker.FindCorrect(round, number)?.Source ?? default)
+                : EstimateChecker.FindCorrect(oldMock, number)?.Source ?? default)
             .ToList();
         if (found.Count > 0 && found.TrueForAll(entry => entry.Sentence is not null))
         {
@@ -122,9 +124,9 @@ internal sealed record RuleFindings(
     }
 
     /// <summary>The candidate's spoken sentences, and then the written ones, which have no line.</summary>
-    private static IEnumerable<(OldLine? Line, Utterance Sentence)> ListSentences(OldRound round)
+    private static IEnumerable<(OldLine? Line, Utterance Sentence)> ListSentences(OldMock oldMock)
     {
-        foreach (var line in round.Lines.Where(line => line.IsCandidates))
+        foreach (var line in oldMock.Lines.Where(line => line.IsCandidates))
         {
             foreach (var sentence in line.Stated.Sentences)
             {
@@ -132,18 +134,18 @@ internal sealed record RuleFindings(
             }
         }
 
-        foreach (var sentence in round.Written.SelectMany(document => document.Sentences))
+        foreach (var sentence in oldMock.Written.SelectMany(document => document.Sentences))
         {
             yield return (null, sentence);
         }
     }
 
-    private static IEnumerable<MatchedQuote> FindInQuestions(OldRound round, RubricPoint point) =>
-        from answer in round.GetLines(OldCueKind.Answer)
+    private static IEnumerable<MatchedQuote> FindInQuestions(OldMock oldMock, RubricPoint point) =>
+        from answer in oldMock.GetLines(OldCueKind.Answer)
         where answer.Cue!.Subjects.Intersect(point.Intents, StringComparer.Ordinal).Any()
-        let question = round.Lines.LastOrDefault(line => line.IsCandidates && line.Number < answer.Number)
+        let question = oldMock.Lines.LastOrDefault(line => line.IsCandidates && line.Number < answer.Number)
         where question is not null
-        let isHinted = round.GetLines(OldCueKind.Hint).Any(
+        let isHinted = oldMock.GetLines(OldCueKind.Hint).Any(
             hint => hint.Number < answer.Number && point.Intents.Contains(hint.Cue!.About, StringComparer.Ordinal))
         select new MatchedQuote(question, question.Words, isHinted);
 
@@ -160,21 +162,21 @@ internal sealed record RuleFindings(
         return evidence.Count * 2 >= drills.Length ? evidence.FirstOrDefault() : null;
     }
 
-    private static IEnumerable<OpenFlag> ListOpenFlags(OldRound round) =>
-        from challenge in round.GetLines(OldCueKind.Flag).DistinctBy(line => line.Cue!.Number)
-        let flag = round.Script.Flags.ElementAtOrDefault(challenge.Cue!.Number)
-        let statement = round.Lines.LastOrDefault(line => line.IsCandidates && line.Number < challenge.Number)
-        where flag is not null && statement is not null && !WasRetracted(round, challenge.Cue!)
-        let heard = round.Keys.GetFlagPhrases(challenge.Cue!.Number, "heard")
+    private static IEnumerable<OpenFlag> ListOpenFlags(OldMock oldMock) =>
+        from challenge in oldMock.GetLines(OldCueKind.Flag).DistinctBy(line => line.Cue!.Number)
+        let flag = oldMock.Script.Flags.ElementAtOrDefault(challenge.Cue!.Number)
+        let statement = oldMock.Lines.LastOrDefault(line => line.IsCandidates && line.Number < challenge.Number)
+        where flag is not null && statement is not null && !WasRetracted(oldMock, challenge.Cue!)
+        let heard = oldMock.Keys.GetFlagPhrases(challenge.Cue!.Number, "heard")
         select new OpenFlag(
             challenge.Cue!.Number,
             flag,
             new MatchedQuote(statement, ExtractQuote(heard, statement.Stated), IsHelped: false));
 
-    private static bool WasRetracted(OldRound round, OldCue challenge) => round.Lines
+    private static bool WasRetracted(OldMock oldMock, OldCue challenge) => oldMock.Lines
         .Where(line => line.IsCandidates)
         .Where(line => line.RepliesTo?.Cue is { Move: OldCueKind.Flag } cue && cue.About == challenge.About)
-        .Any(line => round.Keys.GetFlagPhrases(challenge.Number, "unless").AreIn(line.Stated));
+        .Any(line => oldMock.Keys.GetFlagPhrases(challenge.Number, "unless").AreIn(line.Stated));
 
     /// <summary>The sentence that contains a phrase, or all sentences if it spans several.</summary>
     private static string ExtractQuote(Phrases phrases, Utterance message) =>
@@ -196,6 +198,6 @@ internal sealed record OpenFlag(int Number, RedFlag Flag, MatchedQuote Said);
 /// <summary>The parts of a candidate's answer to a drill. Missing parts are null.</summary>
 /// <param name="Number">The drill's index in its stage.</param>
 /// <param name="Cause">The cause, if it was stated before the run was shown.</param>
-/// <param name="Fix">The fix, in a round from data format 3.</param>
+/// <param name="Fix">The fix, in a session from data format 3.</param>
 /// <param name="Price">The fix's trade-off.</param>
 internal sealed record DrillAnswer(int Number, MatchedQuote? Cause, MatchedQuote? Fix, MatchedQuote? Price);

@@ -7,7 +7,7 @@ namespace Interview.Data.Upgrades.FrozenReports.Grading;
 /// <param name="Subject">The drill, or the point of the rubric.</param>
 /// <param name="IsPassed">Whether the candidate was right.</param>
 /// <param name="Detail">The candidate's answer, and how it was checked.</param>
-/// <param name="IsRepeat">Whether another round had shown the answer, so that it doesn't count.</param>
+/// <param name="IsRepeat">Whether another session had shown the answer, so that it doesn't count.</param>
 /// <param name="Topic">The topic to study after a miss, if any.</param>
 internal sealed record TestedAnswer(
     TestKind Kind, string Subject, bool IsPassed, string Detail, bool IsRepeat, string? Topic)
@@ -17,30 +17,30 @@ internal sealed record TestedAnswer(
     /// <summary>Under the earlier rules, this many drills count even if they weren't asked.</summary>
     private const int EarlierMinDrills = 2;
 
-    public static IEnumerable<TestedAnswer> ListForDrills(OldRound round)
+    public static IEnumerable<TestedAnswer> ListForDrills(OldMock oldMock)
     {
-        var thrown = round.ListAsked(OldCueKind.Curveball);
-        var minimum = round.HasEarlierRules ? EarlierMinDrills : 0;
-        var counted = thrown.Union(Enumerable.Range(0, round.Script.Drills.Length))
+        var thrown = oldMock.ListAsked(OldCueKind.Curveball);
+        var minimum = oldMock.HasEarlierRules ? EarlierMinDrills : 0;
+        var counted = thrown.Union(Enumerable.Range(0, oldMock.Script.Drills.Length))
             .Take(Math.Max(thrown.Count, minimum));
 
         // Under the earlier rules, a skipped drill's prediction and fix count even if they weren't asked.
-        var required = round.HasEarlierRules ? Math.Max(minimum, thrown.Count - 1) : 0;
-        return counted.SelectMany((number, index) => ListForDrill(round, number, isRequired: index < required));
+        var required = oldMock.HasEarlierRules ? Math.Max(minimum, thrown.Count - 1) : 0;
+        return counted.SelectMany((number, index) => ListForDrill(oldMock, number, isRequired: index < required));
     }
 
-    private static IEnumerable<TestedAnswer> ListForDrill(OldRound round, int number, bool isRequired)
+    private static IEnumerable<TestedAnswer> ListForDrill(OldMock oldMock, int number, bool isRequired)
     {
-        var drill = round.Script.Drills[number];
-        var title = round.Current.GetDrill(number).Question.Trim('"');
-        var topic = round.Current.FindTopic(number)?.Slug;
-        var isSeen = round.GetTimesSeen(number) > 0;
+        var drill = oldMock.Script.Drills[number];
+        var title = oldMock.Current.GetDrill(number).Question.Trim('"');
+        var topic = oldMock.Current.FindTopic(number)?.Slug;
+        var isSeen = oldMock.GetTimesSeen(number) > 0;
         var unanswered = WasAsked(OldCueKind.Curveball) ? NotAnswered : "We didn't get to this one.";
-        var prediction = round.FindPrediction(number);
+        var prediction = oldMock.FindPrediction(number);
         if (prediction is not null && (isRequired || WasAsked(OldCueKind.Predict)))
         {
             var (ask, options, _) = prediction;
-            var cue = round.GetLines(OldCueKind.Predicted).FirstOrDefault(line => line.Cue!.Number == number)?.Cue;
+            var cue = oldMock.GetLines(OldCueKind.Predicted).FirstOrDefault(line => line.Cue!.Number == number)?.Cue;
 
             // The right answer is always the first option.
             var detail = cue?.Option switch
@@ -49,18 +49,18 @@ internal sealed record TestedAnswer(
                 > 0 => $"{ask} “{options[cue.Option]}”, but the run shows “{options[0]}”.",
                 _ => unanswered,
             };
-            var isRepeat = isSeen && round.FindVariant(number) is null;
+            var isRepeat = isSeen && oldMock.FindVariant(number) is null;
             yield return new(TestKind.Prediction, title, cue?.Option == 0, detail, isRepeat, topic);
         }
 
         if (!drill.Options.IsEmpty && (isRequired || WasAsked(OldCueKind.ChooseFix)))
         {
-            var choice = FixChoice.ListForDrill(round.Current, number) is [var first, ..] ? first : null;
+            var choice = FixChoice.ListForDrill(oldMock.Current, number) is [var first, ..] ? first : null;
             var detail = choice is null ? unanswered : $"“{choice.Text}.” {choice.Outcome}";
             yield return new(TestKind.Fix, title, choice?.Option?.Holds == true, detail, isSeen, topic);
         }
 
-        bool WasAsked(OldCueKind question) => round.HasCue(new OldCue(question, number));
+        bool WasAsked(OldCueKind question) => oldMock.HasCue(new OldCue(question, number));
     }
 }
 

@@ -1,7 +1,7 @@
 using Interview.Data.Partners;
 using Interview.Mocks.Conversation;
 using Interview.Mocks.Reports;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Questions.Scripts;
 
 namespace Interview.Web.Interviews.Partners.Feedback;
@@ -15,18 +15,18 @@ internal sealed class FeedbackChoices
     private static readonly string[] GeneralStrengths =
         ["Thinks out loud.", "Explains trade-offs clearly.", "Takes hints well.", "Keeps track of time."];
 
-    private readonly Round _round;
+    private readonly MockState _state;
 
-    public FeedbackChoices(Round round)
+    public FeedbackChoices(MockState state)
     {
-        var marks = MockGrades.Of(round.Session.Events);
-        var byGrade = round.Script.Points.ToLookup(
+        var marks = MockGrades.Of(state.Session.Events);
+        var byGrade = state.Script.Points.ToLookup(
             point => marks.GetGrade(MockRole.Interviewer, MockPlace.Of(point)));
         var met = byGrade[true].ToList();
         var missed = byGrade[false].ToList();
         var ungraded = byGrade[null].ToList();
         var generalCount = Math.Max(MinGeneralStrengths, MinStrengths - met.Count);
-        _round = round;
+        _state = state;
         Strengths = [.. met.Select(point => point.Text), .. GeneralStrengths.Take(generalCount)];
 
         // If no point was missed, suggest one that wasn't reached. A candidate who made them all can still go deeper.
@@ -65,7 +65,7 @@ internal sealed class FeedbackChoices
             return null;
         }
 
-        var reading = point.Read ?? StageIds.GetQuestionId(_round.Mock, _round.Mock.Stages[point.Stage]);
+        var reading = point.Read ?? StageIds.GetQuestionId(_state.Mock, _state.Mock.Stages[point.Stage]);
         return new PartnerFeedback(hire.Value, [.. strengths], point.Text, reading, words);
     }
 }

@@ -9,7 +9,7 @@ using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Interviews.Partners.Feedback;
 
-/// <summary>The form that an interviewer fills in after a round.</summary>
+/// <summary>The form that an interviewer fills in after a session.</summary>
 public sealed partial class FeedbackPage
 {
     private static readonly (HireCall Call, string Name)[] Recommendations =
@@ -55,15 +55,15 @@ public sealed partial class FeedbackPage
         }
 
         _match = await Matches.Find(user.Value, Id, Context.RequestAborted);
-        if (_match?.RoundToRate is not { } roundId)
+        if (_match?.SessionToRate is not { } sessionId)
         {
             return;
         }
 
-        var session = await Sessions.Find(user, roundId, Context.RequestAborted);
-        if (session is not null && Round.Of(Bank, session) is { } round)
+        var session = await Sessions.Find(user, sessionId, Context.RequestAborted);
+        if (session is not null && MockState.Of(Bank, session) is { } state)
         {
-            _choices = new FeedbackChoices(round);
+            _choices = new FeedbackChoices(state);
         }
     }
 

@@ -1,6 +1,6 @@
 using Interview.Data.Partners;
 using Interview.Data.Preferences;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Interviews.Partners.Finding;

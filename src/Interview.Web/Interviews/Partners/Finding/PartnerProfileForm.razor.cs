@@ -1,6 +1,6 @@
 using Interview.Data.Partners;
 using Interview.Data.Preferences;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Questions;
 using Interview.Web.Shared;
 using Interview.Web.Shared.Controls;

@@ -1,6 +1,6 @@
 using Interview.Data.Mocks;
 using Interview.Data.Partners;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Practice.Partners;
 using Interview.Questions;
 using Interview.Web.Interviews.Partners.Meeting;
@@ -95,7 +95,7 @@ internal static class PartnerQueueEndpoints
     }
 
     /// <summary>
-    /// Starts a round with the built-in interviewer. The user stays queued and is notified when a partner arrives.
+    /// Starts a session with the built-in interviewer. The user stays queued and is notified when a partner arrives.
     /// </summary>
     private static async Task<IResult> StartWithApp(
         [FromForm] string? _,
@@ -116,8 +116,8 @@ internal static class PartnerQueueEndpoints
             return TypedResults.NotFound();
         }
 
-        var rounds = await summaries.ListForUser(user);
-        var triedSlugs = rounds.Select(summary => summary.Mock).ToHashSet(StringComparer.Ordinal);
+        var mockSessions = await summaries.ListForUser(user);
+        var triedSlugs = mockSessions.Select(summary => summary.Mock).ToHashSet(StringComparer.Ordinal);
         var mocks = MockRanking.ListInRehearsalOrder(bank).ToList();
         var mock = mocks.Find(interview => interview.Slug == profile.Wish)
             ?? mocks.Find(interview => !triedSlugs.Contains(interview.Slug))
@@ -127,7 +127,7 @@ internal static class PartnerQueueEndpoints
             return TypedResults.NotFound();
         }
 
-        var round = await sessions.StartSolo(bank, user, mock.Slug, profile.Level, mock.Minutes);
-        return TypedResults.LocalRedirect($"{RoomEndpoints.GetUrl(round)}?line=yes");
+        var session = await sessions.StartSolo(bank, user, mock.Slug, profile.Level, mock.Minutes);
+        return TypedResults.LocalRedirect($"{RoomEndpoints.GetUrl(session)}?line=yes");
     }
 }

@@ -1,6 +1,6 @@
 using System.Globalization;
 using Interview.Data.Partners;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Sessions;
 using Interview.Web.Interviews.Partners.Meeting;
 using Interview.Web.Shared;
 using Interview.Web.Shared.Visitors;

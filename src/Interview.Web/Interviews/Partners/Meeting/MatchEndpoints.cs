@@ -34,11 +34,11 @@ internal static class MatchEndpoints
         (match.HasAgreed, match.NeedsConfirming, match.IsOpen, match.IsPartnerHere, match.IsPartnerLate),
         (match.PartnerNote, match.Link, match.TakeoverAt is null, match.Feedback is null));
 
-    /// <summary>Enters the current round and returns its URL, or else the URL of the match's page.</summary>
+    /// <summary>Enters the current session and returns its URL, or else the URL of the match's page.</summary>
     public static async Task<string> EnterAndGetUrl(this MatchRooms rooms, Guid user, Guid id)
     {
         var entered = await rooms.Enter(user, id);
-        return entered is { } round ? RoomEndpoints.GetUrl(round) : GetUrl(id);
+        return entered is { } session ? RoomEndpoints.GetUrl(session) : GetUrl(id);
     }
 
     private static async Task<IResult> Accept(
@@ -111,7 +111,7 @@ internal static class MatchEndpoints
     }
 
     /// <summary>
-    /// Ends the match if it's still active, and redirects to the queue, a solo round, or the match's page.
+    /// Ends the match if it's still active, and redirects to the queue, a solo mock, or the match's page.
     /// </summary>
     private static async Task<IResult> Leave(
         Guid id,
@@ -146,13 +146,13 @@ internal static class MatchEndpoints
         return TypedResults.LocalRedirect(url);
     }
 
-    /// <summary>Returns the URL of the user's own round, starting it if needed, or null if they have none.</summary>
+    /// <summary>Returns the URL of the user's own session, starting it if needed, or null if they have none.</summary>
     private static async Task<string?> ContinueWithApp(
         Guid user, MatchView match, MockSessions sessions, QuestionBank bank)
     {
-        if (match.OwnRound is { } round)
+        if (match.OwnSession is { } session)
         {
-            return RoomEndpoints.GetUrl(round);
+            return RoomEndpoints.GetUrl(session);
         }
 
         if (match.OwnMock is null)

@@ -44,7 +44,7 @@ internal sealed record MatchStatusText(string Lead, string Title, string Text)
     {
         var languages = PartnerLabels.Describe(match.Partner.Languages);
         List<string> sentences = [$"{PartnerLabels.FormatDuration(match.Time)}, in {languages}."];
-        if (match.Time.Rounds != 2)
+        if (match.Time.Sessions != 2)
         {
             sentences.Add(match.AsksFirst ? "You interview them." : "They interview you.");
         }
@@ -98,8 +98,8 @@ internal sealed record MatchStatusText(string Lead, string Title, string Text)
 
     private static string DescribeHeld(MatchView match) => match switch
     {
-        { RoundToRate: not null } => $"One last thing: tell {match.GetPartnerName()} how it went.",
-        { Feedback: null, IsOwnRoundOver: true } =>
+        { SessionToRate: not null } => $"One last thing: tell {match.GetPartnerName()} how it went.",
+        { Feedback: null, IsOwnSessionOver: true } =>
             $"You'll see the feedback here once {match.GetPartnerName()} has sent it.",
         _ => $"You practiced with {match.GetPartnerName()}.",
     };

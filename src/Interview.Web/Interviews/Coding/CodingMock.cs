@@ -1,0 +1,79 @@
+using System.Collections.Immutable;
+using Interview.Data.Mocks;
+using Interview.Judge;
+using Interview.Mocks.Sessions;
+using Interview.Questions;
+using Interview.Questions.Kinds.Code;
+
+namespace Interview.Web.Interviews.Coding;
+
+/// <summary>A coding mock from one participant's point of view.</summary>
+/// <param name="Session">The session and its events.</param>
+/// <param name="Exercise">The coding exercise.</param>
+public sealed record CodingMock(MockSession Session, CodeQuestion Exercise)
+{
+    /// <summary>What a learner's pages call a coding mock.</summary>
+    internal const string Label = "Timed exercise";
+
+    /// <summary>The index of the follow-up stage, which comes after coding.</summary>
+    internal const int FollowUpStage = 1;
+
+    private const int CodingStage = 0;
+
+    /// <summary>The events that are attempts, in order.</summary>
+    public ImmutableArray<MockEvent> Attempts { get; } =
+        [.. Session.Events.Where(mockEvent => mockEvent.Kind == MockEventKind.Judged)];
+
+    /// <summary>The first attempt that passed the judge, or null.</summary>
+    public MockEvent? PassingAttempt =>
+        Attempts.FirstOrDefault(mockEvent => CodingAttempt.Read(mockEvent).Verdict == Verdict.Holds);
+
+    /// <summary>How many hints were given.</summary>
+    public int Hints => Session.Events.Count(mockEvent => mockEvent.Kind == MockEventKind.Answered);
+
+    /// <summary>Whether the session is in its coding stage.</summary>
+    public bool IsCoding => Session is { IsStarted: true, IsEnded: false, Stage: CodingStage };
+
+    /// <summary>Whether this participant controls the session: the interviewer, or a solo candidate.</summary>
+    public bool Leads => Session.IsAlone || Session.Role == MockRole.Interviewer;
+
+    /// <summary>The session's title, which hides the task from the candidate until the clock starts.</summary>
+    public string Title => Session.KnowsTask ? Exercise.Title : Label;
+
+    /// <summary>Returns a session's coding mock, or null if it's another kind of interview.</summary>
+    internal static CodingMock? Of(MockSession? session, QuestionBank bank)
+    {
+        if (session is null)
+        {
+            return null;
+        }
+
+        var exercise = bank.FindExercise(session);
+        return exercise is null ? null : new CodingMock(session, exercise);
+    }
+
+    /// <summary>The time on the session's clock when an event occurred.</summary>
+    internal TimeSpan GetElapsedTime(MockEvent mockEvent)
+    {
+        var earlier = Session with { Events = [.. Session.Events.TakeWhile(before => before != mockEvent)] };
+        return MockTimes.Compute(earlier, mockEvent.At).Total;
+    }
+
+    /// <summary>Formats the time, such as <c>12:05</c>, and says if it was over the limit.</summary>
+    internal string FormatElapsedTime(MockEvent mockEvent)
+    {
+        var time = GetElapsedTime(mockEvent);
+        var text = $"{(int)time.TotalMinutes}:{time.Seconds:00}";
+        return time.TotalMinutes > Session.Minutes ? $"{text}, over time" : text;
+    }
+
+    /// <summary>The events for a coding mock's button. Empty if the click came too late.</summary>
+    internal IEnumerable<NewMockEvent> CreateEvents(string? act, string words) => act switch
+    {
+        "say" => [new(Session.Role, MockEventKind.Said, words)],
+        "hint" when Hints < Exercise.Hints.Length && IsCoding =>
+            [new(MockRole.Interviewer, MockEventKind.Answered, $"{new MockPlace(CodingStage, Hints)}")],
+        "next" when IsCoding => [new(MockRole.Interviewer, MockEventKind.Stage, $"{FollowUpStage}")],
+        _ => [],
+    };
+}
