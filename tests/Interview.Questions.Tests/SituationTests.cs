@@ -53,12 +53,12 @@ public sealed class SituationTests : IDisposable
     [Fact]
     public void A_decision_holds_exactly_when_the_quorums_overlap_and_each_can_spare_a_replica()
     {
-        var round = _folder.Write(Path, Good).Load().FindSituations("replication/quorum")!.Scripts[0].First;
+        var prompt = _folder.Write(Path, Good).Load().FindSituations("replication/quorum")!.Scripts[0].First;
 
-        foreach (var options in round.ListCombinations())
+        foreach (var options in prompt.ListCombinations())
         {
             var (w, r) = (options[0] + 1, options[1] + 1);
-            var decision = DecisionJudge.Judge(round, options);
+            var decision = DecisionJudge.Judge(prompt, options);
 
             Assert.Equal(w + r > 3 && w < 3 && r < 3, decision.Holds);
             Assert.Equal(w + r <= 3, decision.Reply?.Plain == FormattableString.Invariant($"You read {r}."));

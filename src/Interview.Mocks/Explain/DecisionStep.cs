@@ -6,7 +6,7 @@ namespace Interview.Mocks.Explain;
 
 /// <summary>A decision of a take, and what has happened in it.</summary>
 /// <param name="Id">Its name in events.</param>
-public sealed record DecisionStep(string Id, DecisionRound Round, ImmutableArray<StepEvent> Events, int MaxTries)
+public sealed record DecisionStep(string Id, DecisionPrompt Prompt, ImmutableArray<StepEvent> Events, int MaxTries)
 {
     /// <summary>The learner's own decisions, oldest first.</summary>
     public ImmutableArray<Decision> Tries =>

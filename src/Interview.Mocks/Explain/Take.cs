@@ -28,7 +28,9 @@ public sealed record Take(string Topic, TakeScript Script, bool Counts)
 
     /// <summary>The harder decision, or null unless the first or its repair held.</summary>
     public DecisionStep? Harder =>
-        Script.Harder is { } round && First.Holds ? new(HarderStep, round, ListEvents(HarderStep), MaxTries: 1) : null;
+        Script.Harder is { } prompt && First.Holds
+            ? new(HarderStep, prompt, ListEvents(HarderStep), MaxTries: 1)
+            : null;
 
     /// <summary>The decision that's being made, or null in any other phase.</summary>
     public DecisionStep? Current => Phase switch

@@ -67,7 +67,7 @@ public sealed class TakeHandler(Take take, StepCommand command)
 
     private StepRefusal? Commit(DecisionStep step)
     {
-        if (!step.Round.IsComplete(command.Options))
+        if (!step.Prompt.IsComplete(command.Options))
         {
             return StepRefusal.NoChoice;
         }
@@ -78,12 +78,12 @@ public sealed class TakeHandler(Take take, StepCommand command)
             return StepRefusal.Unchanged;
         }
 
-        return Add(step.Id, new DecisionCommitted(DecisionJudge.Judge(step.Round, command.Options)));
+        return Add(step.Id, new DecisionCommitted(DecisionJudge.Judge(step.Prompt, command.Options)));
     }
 
     private StepRefusal? Reveal(DecisionStep step)
     {
-        var solution = DecisionJudge.FindSolution(step.Round, step.Shown?.Options ?? []);
+        var solution = DecisionJudge.FindSolution(step.Prompt, step.Shown?.Options ?? []);
         return Add(step.Id, solution is null ? new StepFinished() : new SolutionShown(solution));
     }
 

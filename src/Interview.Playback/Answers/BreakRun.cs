@@ -11,7 +11,7 @@ public sealed class BreakRun(QuestionBank bank, BreakChallenge challenge, Immuta
 {
     public ImmutableArray<int> Options => options;
 
-    public WidgetModel Picture => field ??= new DecisionWidgetFactory(bank, challenge.Round).CreateUnjudged(options);
+    public WidgetModel Picture => field ??= new DecisionWidgetFactory(bank, challenge.Prompt).CreateUnjudged(options);
 
     public bool IsBroken => Picture.Frame.Outcome switch
     {
@@ -22,7 +22,7 @@ public sealed class BreakRun(QuestionBank bank, BreakChallenge challenge, Immuta
 
     /// <summary>Finds the fewest changes that break the system, or returns null if none does.</summary>
     public static BreakRun? FindSolution(QuestionBank bank, BreakChallenge challenge) =>
-        challenge.Round.ListCombinations()
+        challenge.Prompt.ListCombinations()
             .OrderBy(options => options.Zip(challenge.Start).Count(pair => pair.First != pair.Second))
             .Select(options => new BreakRun(bank, challenge, options))
             .FirstOrDefault(run => run.IsBroken);

@@ -12,11 +12,11 @@ namespace Interview.Playback.Answers;
 
 /// <summary>Creates the pictures of a round of Explain, in its situation's words.</summary>
 /// <remarks>A take keeps its script, so a link with a setting that the scenario has lost gets no picture.</remarks>
-public sealed class DecisionWidgetFactory(QuestionBank bank, DecisionRound round)
+public sealed class DecisionWidgetFactory(QuestionBank bank, DecisionPrompt prompt)
 {
-    private NameReplacer Names => field ??= new(round.Names);
+    private NameReplacer Names => field ??= new(prompt.Names);
 
-    private RunWording Wording => new(round.Slots, HidesFix: true) { Rename = Names.Replace, HidesCharts = true };
+    private RunWording Wording => new(prompt.Slots, HidesFix: true) { Rename = Names.Replace, HidesCharts = true };
 
     /// <summary>Creates a decision's run, or returns null. The situation judges it, not the scenario.</summary>
     public WidgetModel? Create(Decision decision)
@@ -27,7 +27,7 @@ public sealed class DecisionWidgetFactory(QuestionBank bank, DecisionRound round
         }
 
         var (scenario, settings) = ScenarioLink.Read(shown.Link);
-        var witness = RaceSelection.FindWitness(run, round.Requirements[shown.Requirement].Always);
+        var witness = RaceSelection.FindWitness(run, prompt.Requirements[shown.Requirement].Always);
         var widget = new WidgetDefinition(scenario, FindStory(scenario));
         var frame = WidgetFrame.CreateReadOnly(widget, settings, run, Wording, witness) with
         {
@@ -40,7 +40,7 @@ public sealed class DecisionWidgetFactory(QuestionBank bank, DecisionRound round
     /// <summary>Creates the run of some options, with the scenario's own verdict and sentence.</summary>
     internal WidgetModel CreateUnjudged(ImmutableArray<int> options)
     {
-        var (scenario, settings) = ScenarioLink.Read(round.GetLink(options));
+        var (scenario, settings) = ScenarioLink.Read(prompt.GetLink(options));
         var widget = new WidgetDefinition(scenario, FindStory(scenario));
         var run = scenario.Run(settings, seed: 1);
         var frame = WidgetFrame.CreateReadOnly(widget, settings, run, Wording with { HidesFix = false });
@@ -50,14 +50,14 @@ public sealed class DecisionWidgetFactory(QuestionBank bank, DecisionRound round
     /// <summary>Creates the system before a decision, or returns null if it would show any control's value.</summary>
     public WidgetModel? CreateOpening()
     {
-        ImmutableArray<int> firsts = [.. round.Controls.Select(_ => 0)];
-        if (round.Scenario is null || DrawSystem(firsts) is not { } opening)
+        ImmutableArray<int> firsts = [.. prompt.Controls.Select(_ => 0)];
+        if (prompt.Scenario is null || DrawSystem(firsts) is not { } opening)
         {
             return null;
         }
 
         var picture = opening.Picture.GetRawText();
-        var others = round.Controls.SelectMany(
+        var others = prompt.Controls.SelectMany(
             (control, index) => Enumerable.Range(1, control.Options.Length - 1)
                 .Select(option => firsts.SetItem(index, option)));
         var isNeutral = others.All(options => DrawSystem(options)?.Picture.GetRawText() == picture);
@@ -66,7 +66,7 @@ public sealed class DecisionWidgetFactory(QuestionBank bank, DecisionRound round
 
     private WidgetFrame? DrawSystem(ImmutableArray<int> options)
     {
-        var link = round.GetLink(options);
+        var link = prompt.GetLink(options);
         if (ScenarioLink.RunOf(link) is not { } run)
         {
             return null;

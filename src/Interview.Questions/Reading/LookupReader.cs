@@ -69,7 +69,7 @@ internal static class LookupReader
             Title = fields.Text("title"),
             Also = Values(fields.Texts("also")),
             Rank = fields.Integer("rank", 1, MaxRank),
-            Rounds = [.. fields.Texts("rounds").Select(round => RankingReader.ReadRound(round, faults))],
+            Rounds = [.. fields.Texts("rounds").Select(round => RankingReader.ReadPrompt(round, faults))],
             Lead = body.RenderInline([opening.Blocks[0]]),
             Picture = DocumentParts.Split(body, opening.Blocks.Skip(1), faults),
             Lists = [Render(firstList), Render(secondList)],

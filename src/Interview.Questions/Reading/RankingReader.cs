@@ -38,14 +38,14 @@ internal static class RankingReader
         return new RankedTopic(
             registers.Topic(entry.Text("topic"), entry.LineOf("topic"), faults),
             entry.Has("sources") ? entry.Integer("sources", 0, int.MaxValue) : 0,
-            [.. entry.Texts("rounds").Select(round => ReadRound(round, faults))],
+            [.. entry.Texts("rounds").Select(round => ReadPrompt(round, faults))],
             entry.IsTrue("basic"))
         {
             Prerequisites = [.. entry.Texts("after").Select(topic => registers.Topic(topic.Value, topic.Line, faults))],
         };
     }
 
-    public static RoundKind ReadRound(YamlText text, FaultList faults)
+    public static RoundKind ReadPrompt(YamlText text, FaultList faults)
     {
         if (!Enum.TryParse<RoundKind>(text.Value, ignoreCase: true, out var round) || !Enum.IsDefined(round))
         {

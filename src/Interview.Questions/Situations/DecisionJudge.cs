@@ -8,16 +8,16 @@ namespace Interview.Questions.Situations;
 public static class DecisionJudge
 {
     /// <summary>Tries each requirement in each of its cases, and stops at the first run that fails.</summary>
-    public static Decision Judge(DecisionRound round, ImmutableArray<int> options)
+    public static Decision Judge(DecisionPrompt prompt, ImmutableArray<int> options)
     {
-        if (round.Scenario is null)
+        if (prompt.Scenario is null)
         {
-            return new Decision(options, round.Controls[0].Options[options[0]].Reply);
+            return new Decision(options, prompt.Controls[0].Options[options[0]].Reply);
         }
 
-        foreach (var (index, requirement) in round.Requirements.Index())
+        foreach (var (index, requirement) in prompt.Requirements.Index())
         {
-            foreach (var link in requirement.Cases.Select(testCase => round.GetLink(options, testCase)))
+            foreach (var link in requirement.Cases.Select(testCase => prompt.GetLink(options, testCase)))
             {
                 var result = new ScenarioSetup(link).Run()[0];
                 if (!result.Satisfies(requirement.Always))
@@ -30,17 +30,17 @@ public static class DecisionJudge
             }
         }
 
-        var first = round.Requirements[0];
+        var first = prompt.Requirements[0];
         return new Decision(options, Reply: null)
         {
-            Run = new DecisionRun(0, round.GetLink(options, first.Cases[0]), first.Need),
+            Run = new DecisionRun(0, prompt.GetLink(options, first.Cases[0]), first.Need),
         };
     }
 
     /// <summary>Finds the decision that holds with the fewest changes to a tried one, or returns null.</summary>
     /// <param name="tried">The learner's latest options, or none.</param>
-    public static Decision? FindSolution(DecisionRound round, ImmutableArray<int> tried) => round.ListCombinations()
+    public static Decision? FindSolution(DecisionPrompt prompt, ImmutableArray<int> tried) => prompt.ListCombinations()
         .OrderBy(options => options.Zip(tried).Count(pair => pair.First != pair.Second))
-        .Select(options => Judge(round, options))
+        .Select(options => Judge(prompt, options))
         .FirstOrDefault(decision => decision.Holds);
 }

@@ -37,7 +37,7 @@ internal sealed class SituationChecks(FaultList faults)
         return faults.ToImmutableArray();
     }
 
-    private static IEnumerable<string> FindProblems(DecisionRound round, List<Decision> decisions)
+    private static IEnumerable<string> FindProblems(DecisionPrompt prompt, List<Decision> decisions)
     {
         var holding = decisions.Count(decision => decision.Holds);
         if (holding == 0)
@@ -56,25 +56,25 @@ internal sealed class SituationChecks(FaultList faults)
         }
 
         var failed = decisions.Where(decision => !decision.Holds).Select(decision => decision.Run!.Requirement);
-        foreach (var index in Enumerable.Range(0, round.Requirements.Length).Except(failed))
+        foreach (var index in Enumerable.Range(0, prompt.Requirements.Length).Except(failed))
         {
-            yield return $"has a requirement that's never the first to fail: \"{round.Requirements[index].Need}\"";
+            yield return $"has a requirement that's never the first to fail: \"{prompt.Requirements[index].Need}\"";
         }
     }
 
-    /// <summary>Checks one round, and describes the decisions that hold.</summary>
-    private List<string> ListAnswers(DecisionRound round, string name, int line)
+    /// <summary>Checks one prompt, and describes the decisions that hold.</summary>
+    private List<string> ListAnswers(DecisionPrompt prompt, string name, int line)
     {
         try
         {
-            var decisions = round.ListCombinations().Select(options => DecisionJudge.Judge(round, options)).ToList();
-            foreach (var problem in FindProblems(round, decisions))
+            var decisions = prompt.ListCombinations().Select(options => DecisionJudge.Judge(prompt, options)).ToList();
+            foreach (var problem in FindProblems(prompt, decisions))
             {
                 faults.Add(line, $"{name} {problem}.", "Change its options or its requirements.");
             }
 
             var holding = decisions.Where(decision => decision.Holds);
-            return [.. holding.Select(decision => string.Join(", ", round.Describe(decision.Options)))];
+            return [.. holding.Select(decision => string.Join(", ", prompt.Describe(decision.Options)))];
         }
         catch (FormatException error)
         {

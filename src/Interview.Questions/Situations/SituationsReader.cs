@@ -53,31 +53,32 @@ internal sealed class SituationsReader(string topic, FaultList faults, ContentFi
         if (HasKey(take, "question"))
         {
             var id = new Fields(take, faults, ["question"]).Text("question");
-            var round = ChoiceRoundReader.FromQuestion(questions.Find(id)?.Question, topic);
-            if (round is null)
+            var prompt = ChoicePromptReader.FromQuestion(questions.Find(id)?.Question, topic);
+            if (prompt is null)
             {
                 faults.Add(take.Line, $"\"{id}\" isn't a fixed single-choice question on this topic.", "Name one.");
                 return null;
             }
 
-            return new TakeScript(id, round, Harder: null, points, line);
+            return new TakeScript(id, prompt, Harder: null, points, line);
         }
 
         if (HasKey(take, "options"))
         {
-            var choice = new Fields(take, faults, ["id", .. ChoiceRoundReader.Keys]);
-            return new TakeScript(ReadId(choice), ChoiceRoundReader.Read(choice, faults), Harder: null, points, line);
+            var choice = new Fields(take, faults, ["id", .. ChoicePromptReader.Keys]);
+            return new TakeScript(ReadId(choice), ChoicePromptReader.Read(choice, faults), Harder: null, points, line);
         }
 
-        var fields = new Fields(take, faults, ["id", "harder", .. ScenarioRoundReader.Keys]);
-        var first = new ScenarioRoundReader(fields, faults).Read(inherited: null);
+        var fields = new Fields(take, faults, ["id", "harder", .. ScenarioPromptReader.Keys]);
+        var first = new ScenarioPromptReader(fields, faults).Read(inherited: null);
         if (fields.Map("harder") is not { } harder)
         {
             fields.ReportMissing("harder");
             return null;
         }
 
-        var second = new ScenarioRoundReader(new Fields(harder, faults, ScenarioRoundReader.Keys), faults).Read(first);
+        var second = new ScenarioPromptReader(new Fields(harder, faults, ScenarioPromptReader.Keys), faults)
+            .Read(first);
         return new TakeScript(ReadId(fields), first, second, points, line);
     }
 

@@ -9,4 +9,4 @@ namespace Interview.Questions.Situations;
 /// <param name="Points">What a strong first answer says.</param>
 /// <param name="Line">The sentence to take away.</param>
 public sealed record TakeScript(
-    string Id, DecisionRound First, DecisionRound? Harder, ImmutableArray<string> Points, string Line);
+    string Id, DecisionPrompt First, DecisionPrompt? Harder, ImmutableArray<string> Points, string Line);

@@ -51,31 +51,31 @@ internal static class StepsReader
     private static BreakChallenge? ReadChallenge(YamlMap map, FaultList faults)
     {
         var fields = new Fields(
-            map, faults, [.. ScenarioRoundReader.Keys.Remove("require", StringComparer.Ordinal), OutageKey]);
-        var round = new ScenarioRoundReader(fields, faults).ReadSetup(inherited: null);
+            map, faults, [.. ScenarioPromptReader.Keys.Remove("require", StringComparer.Ordinal), OutageKey]);
+        var prompt = new ScenarioPromptReader(fields, faults).ReadSetup(inherited: null);
         var countsOutage = fields.IsTrue(OutageKey);
         if (!faults.IsEmpty)
         {
             return null;
         }
 
-        var links = round.ListCombinations().Select(options => round.GetLink(options)).Prepend(round.Scenario!);
+        var links = prompt.ListCombinations().Select(options => prompt.GetLink(options)).Prepend(prompt.Scenario!);
         if (links.SelectMany(link => ScenarioLink.FindProblems(link)).FirstOrDefault() is { } problem)
         {
             faults.Add(map.Line, problem, "Correct the settings.");
             return null;
         }
 
-        var settings = ScenarioLink.Read(round.Scenario!).Settings;
-        var start = round.ListCombinations()
-            .FirstOrDefault(options => ScenarioLink.Read(round.GetLink(options)).Settings.Equals(settings));
+        var settings = ScenarioLink.Read(prompt.Scenario!).Settings;
+        var start = prompt.ListCombinations()
+            .FirstOrDefault(options => ScenarioLink.Read(prompt.GetLink(options)).Settings.Equals(settings));
         if (start.IsDefault)
         {
             faults.Add(map.Line, "The controls don't offer the scenario's settings.", "Add them as options.");
             return null;
         }
 
-        return new BreakChallenge(round, start, countsOutage, map.Line);
+        return new BreakChallenge(prompt, start, countsOutage, map.Line);
     }
 }
 

@@ -11,8 +11,8 @@ namespace Interview.Questions.Steps;
 public sealed record TopicSteps(string Line, string Cue, ImmutableArray<string> Questions, BreakChallenge? Break);
 
 /// <summary>A system that works, and the controls with which a learner breaks it.</summary>
-/// <param name="Round">Its words, scenario, and controls. It has no requirements: the scenario judges the run.</param>
+/// <param name="Prompt">Its words, scenario, and controls. It has no requirements: the scenario judges the run.</param>
 /// <param name="Start">The index of each control's option in the system that works.</param>
 /// <param name="CountsOutage">Whether a system that's safe, but stops working, counts as broken.</param>
 /// <param name="Line">Its line in the file.</param>
-public sealed record BreakChallenge(DecisionRound Round, ImmutableArray<int> Start, bool CountsOutage, int Line);
+public sealed record BreakChallenge(DecisionPrompt Prompt, ImmutableArray<int> Start, bool CountsOutage, int Line);

@@ -13,9 +13,10 @@ internal static class SampleTake
     private static readonly DecisionControl Options =
         new("Options", [new(RichText.Of("One"), Reply: RichText.Of("Too few.")), new(RichText.Of("Two"))]);
 
-    private static readonly DecisionRound Round = new(RichText.Of("Three."), "How many?", [Options], RichText.Of("."));
+    private static readonly DecisionPrompt Prompt = new(
+        RichText.Of("Three."), "How many?", [Options], RichText.Of("."));
 
-    public static Take New { get; } = new("a/b", new("first", Round, Harder: null, ["A"], "B"), Counts: true);
+    public static Take New { get; } = new("a/b", new("first", Prompt, Harder: null, ["A"], "B"), Counts: true);
 
     public static Take Answer(this Take take, string text) =>
         new TakeHandler(take, new StepCommand(StepAction.Answer, take.Version) { Texts = [text] }).Handle();

@@ -64,7 +64,7 @@ internal sealed class ExplainEndpoints(TakeLoader loader, Takes takes, DayReader
             return command;
         }
 
-        var options = step.Round.Controls
+        var options = step.Prompt.Controls
             .Select((_, index) => FormText.ParseInt(form.Form[ControlField.GetName(index)]));
         return command with { Options = [.. options.OfType<int>()] };
     }

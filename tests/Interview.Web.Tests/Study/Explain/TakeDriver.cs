@@ -41,8 +41,8 @@ internal static class TakeDriver
     }
 
     /// <summary>Finds a decision that holds, or one that breaks.</summary>
-    public static ImmutableArray<int> Decide(this DecisionRound round, bool holds) =>
-        round.ListCombinations().First(options => DecisionJudge.Judge(round, options).Holds == holds);
+    public static ImmutableArray<int> Decide(this DecisionPrompt prompt, bool holds) =>
+        prompt.ListCombinations().First(options => DecisionJudge.Judge(prompt, options).Holds == holds);
 
     /// <summary>Completes a topic's next take with all points checked, and returns its result's URL.</summary>
     public static async Task<string> CompleteTake(

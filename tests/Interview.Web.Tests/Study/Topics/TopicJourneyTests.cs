@@ -89,7 +89,7 @@ public sealed class TopicJourneyTests(AppWithClock app, ITestOutputHelper output
         Assert.Equal($"/guides/{topic}/break", url);
         var page = await Browser.Page(url);
         Assert.NotNull(page.QuerySelector(".question-actions .primary:disabled"));
-        var settings = Bank.FindSteps(topic)!.Break!.Round.ListCombinations().ToList();
+        var settings = Bank.FindSteps(topic)!.Break!.Prompt.ListCombinations().ToList();
         for (var next = 0; page.QuerySelector(".question-actions .primary:disabled") is not null; next++)
         {
             var query = settings[next].Select((option, index) => $"control-{index}={option}");
@@ -108,10 +108,10 @@ public sealed class TopicJourneyTests(AppWithClock app, ITestOutputHelper output
         var page = await Browser.Page(url);
         while (page.QuerySelector("[data-phase]")!.GetAttribute("data-phase") is var phase and not "Result")
         {
-            var round = phase == "Harder" ? script.Harder! : script.First;
+            var prompt = phase == "Harder" ? script.Harder! : script.First;
             var fields = phase == "Check"
                 ? script.Points.Select((_, index) => ("option", $"{index}"))
-                : round.Decide(holds: true).Select((option, index) => ($"control-{index}", $"{option}"));
+                : prompt.Decide(holds: true).Select((option, index) => ($"control-{index}", $"{option}"));
             page = await Browser.Page(await Press(page, fields: [.. fields]));
         }
 

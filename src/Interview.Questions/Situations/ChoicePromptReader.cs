@@ -8,7 +8,7 @@ using Interview.Questions.Reading;
 namespace Interview.Questions.Situations;
 
 /// <summary>Reads a take without a scenario, whose decision is one of a few options.</summary>
-internal static class ChoiceRoundReader
+internal static class ChoicePromptReader
 {
     public static readonly ImmutableArray<string> Keys = ["situation", "ask", "options", "lesson"];
 
@@ -16,7 +16,7 @@ internal static class ChoiceRoundReader
     private const int MaxOptions = 6;
 
     /// <summary>Returns null unless it's a single-choice question on the topic that's always the same.</summary>
-    public static DecisionRound? FromQuestion(Question? question, string topic)
+    public static DecisionPrompt? FromQuestion(Question? question, string topic)
     {
         if (question is not SingleChoiceQuestion { Family: null, IsRetired: false } choice || choice.Topic != topic)
         {
@@ -26,10 +26,10 @@ internal static class ChoiceRoundReader
         var options = choice.Options.Select(option =>
             new ControlOption(option.Text with { Html = option.LabelHtml }, Reply: FindReply(option)));
         var control = new DecisionControl("Options", [.. choice.KeepsOrder ? options : Shuffle(options)]);
-        return new DecisionRound(choice.Prompt, "What's your answer, and why?", [control], choice.Explanation);
+        return new DecisionPrompt(choice.Prompt, "What's your answer, and why?", [control], choice.Explanation);
     }
 
-    public static DecisionRound Read(Fields take, FaultList faults)
+    public static DecisionPrompt Read(Fields take, FaultList faults)
     {
         var options = take.Maps("options").Select(map => ReadOption(map, faults)).ToList();
         if (options.Count is < MinOptions or > MaxOptions || options.Count(option => option.Reply is null) != 1)
@@ -41,7 +41,7 @@ internal static class ChoiceRoundReader
         }
 
         var control = new DecisionControl("Options", [.. Shuffle(options)]);
-        return new DecisionRound(
+        return new DecisionPrompt(
             RichText.Of(take.Text("situation")), take.Text("ask"), [control], RichText.Of(take.Text("lesson")));
     }
 

@@ -5,7 +5,7 @@ namespace Interview.Questions.Situations;
 /// <summary>A situation, and the decision that it calls for. The member names are persisted.</summary>
 /// <param name="Situation">Its paragraphs, with every fact that decides it.</param>
 /// <param name="Lesson">Why a decision that holds does.</param>
-public sealed record DecisionRound(
+public sealed record DecisionPrompt(
     RichText Situation, string Ask, ImmutableArray<DecisionControl> Controls, RichText Lesson)
 {
     /// <summary>The scenario with the situation's own settings, or null if the only control's options decide.</summary>

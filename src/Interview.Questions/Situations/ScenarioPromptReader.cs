@@ -4,47 +4,47 @@ using Interview.Questions.Runs;
 
 namespace Interview.Questions.Situations;
 
-/// <summary>Reads a take that a scenario's runs decide, or its harder round.</summary>
-internal sealed class ScenarioRoundReader(Fields round, FaultList faults)
+/// <summary>Reads a take that a scenario's runs decide, or its harder prompt.</summary>
+internal sealed class ScenarioPromptReader(Fields prompt, FaultList faults)
 {
     public static readonly ImmutableArray<string> Keys =
         ["scenario", SlotReader.Key, "names", "situation", "ask", "controls", "require", "lesson"];
 
-    // These limits keep a round on one screen, and the search for what holds short.
+    // These limits keep a prompt on one screen, and the search for what holds short.
     private const int MaxControls = 3;
     private const int MaxOptions = 6;
     private const int MaxCombinations = 40;
     private const int MaxRequirements = 3;
     private const int MaxCases = 64;
 
-    /// <summary>Reads the round.</summary>
-    /// <param name="inherited">The round whose scenario, words, and controls are the defaults, if any.</param>
-    public DecisionRound Read(DecisionRound? inherited) =>
+    /// <summary>Reads the prompt.</summary>
+    /// <param name="inherited">The prompt whose scenario, words, and controls are the defaults, if any.</param>
+    public DecisionPrompt Read(DecisionPrompt? inherited) =>
         ReadSetup(inherited) with { Requirements = ReadRequirements() };
 
     /// <summary>Reads everything but the requirements.</summary>
-    public DecisionRound ReadSetup(DecisionRound? inherited)
+    public DecisionPrompt ReadSetup(DecisionPrompt? inherited)
     {
         var controls = Inherits("controls") ? inherited!.Controls : ReadControls();
-        var situation = RichText.Of(round.Text("situation"));
-        return new DecisionRound(situation, round.Text("ask"), controls, RichText.Of(round.Text("lesson")))
+        var situation = RichText.Of(prompt.Text("situation"));
+        return new DecisionPrompt(situation, prompt.Text("ask"), controls, RichText.Of(prompt.Text("lesson")))
         {
-            Scenario = Inherits("scenario") ? inherited!.Scenario : round.Text("scenario"),
-            Slots = Inherits(SlotReader.Key) ? inherited!.Slots : SlotReader.Read(round, faults),
-            Names = Inherits("names") ? inherited!.Names : RunReader.ReadNames(round, faults),
+            Scenario = Inherits("scenario") ? inherited!.Scenario : prompt.Text("scenario"),
+            Slots = Inherits(SlotReader.Key) ? inherited!.Slots : SlotReader.Read(prompt, faults),
+            Names = Inherits("names") ? inherited!.Names : RunReader.ReadNames(prompt, faults),
         };
 
-        bool Inherits(string key) => inherited is not null && !round.Has(key);
+        bool Inherits(string key) => inherited is not null && !prompt.Has(key);
     }
 
     private ImmutableArray<DecisionControl> ReadControls()
     {
-        ImmutableArray<DecisionControl> controls = [.. (round.Map("controls")?.Entries ?? []).Select(ReadControl)];
+        ImmutableArray<DecisionControl> controls = [.. (prompt.Map("controls")?.Entries ?? []).Select(ReadControl)];
         if (controls.Length is 0 or > MaxControls
             || controls.Aggregate(1L, (count, control) => count * control.Options.Length) > MaxCombinations)
         {
             faults.Add(
-                round.LineOf("controls"),
+                prompt.LineOf("controls"),
                 "The round has no controls, or too many.",
                 $"Write 1 to {MaxControls}, with at most {MaxCombinations} combinations.");
         }
@@ -74,11 +74,11 @@ internal sealed class ScenarioRoundReader(Fields round, FaultList faults)
 
     private ImmutableArray<Requirement> ReadRequirements()
     {
-        var maps = round.Maps("require");
+        var maps = prompt.Maps("require");
         if (maps.Length is 0 or > MaxRequirements)
         {
             faults.Add(
-                round.LineOf("require"), $"There are {maps.Length} requirements.", $"Write 1 to {MaxRequirements}.");
+                prompt.LineOf("require"), $"There are {maps.Length} requirements.", $"Write 1 to {MaxRequirements}.");
         }
 
         return [.. maps.Select(ReadRequirement)];
