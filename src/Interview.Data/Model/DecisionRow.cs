@@ -21,5 +21,5 @@ internal sealed class DecisionRow
 
     /// <summary>False until an upgrade step has checked whether it's about an interview.</summary>
     [Column("is_round_known")]
-    public bool IsRoundKnown { get; init; }
+    public bool IsStageKnown { get; init; }
 }

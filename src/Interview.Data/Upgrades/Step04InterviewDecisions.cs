@@ -25,7 +25,7 @@ internal sealed class Step04InterviewDecisions : IUpgradeStep
     {
         var pending = await (
             from decision in db.Decisions
-            where !decision.IsRoundKnown
+            where !decision.IsStageKnown
             join record in db.Candidates on decision.CandidateId equals record.Id
             join assessment in db.Assessments on record.AssessmentId equals assessment.Id
             orderby decision.Id
@@ -40,7 +40,7 @@ internal sealed class Step04InterviewDecisions : IUpgradeStep
             foreach (var chunk in team.Select(stored => stored.Entry.Id).Chunk(1000))
             {
                 await db.Decisions.Where(row => chunk.Contains(row.Id))
-                    .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.IsRoundKnown, true), cancel);
+                    .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.IsStageKnown, true), cancel);
             }
 
             await transaction.CommitAsync(cancel);
@@ -96,7 +96,7 @@ internal sealed class Step04InterviewDecisions : IUpgradeStep
             .ToLookup(pair => pair.Record, pair => pair.Held);
     }
 
-    /// <summary>A decision is about the last round before it. Returns null if that's the test.</summary>
+    /// <summary>A decision is about the last stage before it. Returns null if that's the test.</summary>
     private static async Task<HeldInterview?> FindInterview(InterviewDb db, Stored stored, List<HeldInterview> earlier)
     {
         var decidedAt = stored.Entry.At;

@@ -76,7 +76,7 @@ internal static class TeamRefusals
         TeamOutcome.GradeNotNeeded => "This answer doesn't need another grade.",
         TeamOutcome.InvalidGrades => "Grade each written answer against its rubric.",
         TeamOutcome.AlreadySubmitted => "You've already submitted this form.",
-        TeamOutcome.InvalidSelection => $"Select 1 to {CandidateDecisions.MaxRounds} candidates.",
+        TeamOutcome.InvalidSelection => $"Select 1 to {CandidateDecisions.MaxStages} candidates.",
         TeamOutcome.InvalidDecisionReason =>
             $"Enter a reason of up to {Numbers.FormatCount(CandidateDecisions.MaxReasonLength)} characters.",
         TeamOutcome.InvalidCorrectionReason => $"Enter a reason of up to {Corrections.MaxReasonLength} characters.",

@@ -49,7 +49,7 @@ public abstract class DecisionUpgradeTests
         var entry = await db.InterviewDecisions.SingleAsync(Cancel);
         Assert.Equal((Decision.Decline, "Vague"), (interview.Decision, entry.Reason));
         Assert.Equal((interview.CreatedBy!.Value, interview.EndedAt!.Value.AddMinutes(1)), (entry.By, entry.At));
-        Assert.Equal(3, await db.Decisions.CountAsync(row => row.IsRoundKnown, Cancel));
+        Assert.Equal(3, await db.Decisions.CountAsync(row => row.IsStageKnown, Cancel));
     }
 
     private protected abstract Task<Database> Open(DataFormat format);

@@ -40,10 +40,10 @@ public abstract class LeakTests(Database database)
         BlindGrading.SaveGrade: Reviewer
         CandidateData.Delete: Curator
         CandidateDecisions.Decide: Curator
-        CandidateDecisions.DecideRounds: Curator
+        CandidateDecisions.DecideStages: Curator
         CandidateDecisions.ListForCandidate: Viewer
         CandidateFiles.Export: Curator
-        CandidateLists.FindRounds: Viewer
+        CandidateLists.FindStages: Viewer
         CandidateLists.ListPage: Viewer
         CandidateProfiles.CorrectEmail: Curator
         CandidateProfiles.Find: Viewer

@@ -1,8 +1,8 @@
 using Interview.Data.Crash;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Keys;
+using Interview.Data.Teams.People.Table;
 using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Rounds;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Microsoft.Extensions.DependencyInjection;

@@ -9,9 +9,9 @@ using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Keys;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Messages;
+using Interview.Data.Teams.People.Table;
 using Interview.Data.Teams.Records;
 using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Rounds;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Teams.Trackers;
 using Interview.Data.Teams.Updates;
@@ -95,7 +95,7 @@ internal sealed class TeamThings
     /// <summary>Determines whether a method takes the ID of an entity that the team owns.</summary>
     public bool AreNamedBy(MethodInfo method) => method.GetParameters().Any(parameter =>
         _ids.ContainsKey(parameter.Name!) || parameter.Name is "id" or "question" or "questions" or "subject"
-            or "import" or "applied" or "discarded" or "interviewIds" or "query" or "roundIds");
+            or "import" or "applied" or "discarded" or "interviewIds" or "query" or "stageIds");
 
     /// <summary>Calls a method. Returns a command's outcome, a query's result, or null for "not found".</summary>
     public async Task<object?> Call(object service, MethodInfo method, Guid user, Guid teamId)
@@ -207,7 +207,7 @@ internal sealed class TeamThings
         "change" when method.DeclaringType == typeof(CandidateScreens) => new ScreenChange(0),
         "filter" => new LiveInterviewFilter(),
         "query" => new CandidateQuery { Test = _ids["assessment"] },
-        "roundIds" => new List<Guid> { _ids["candidate"], _ids["interview"] },
+        "stageIds" => new List<Guid> { _ids["candidate"], _ids["interview"] },
         "email" => "corrected@example.org",
         "request" => new NewLiveInterview([Team.Reviewer]) { Candidate = _ids["candidate"] },
         "panel" => new List<Guid> { Team.Reviewer },
@@ -253,7 +253,7 @@ internal sealed class TeamThings
         "people" => new List<NewCandidate> { new("Some Name", "name@example.org") },
         "inviting" => new InvitationRequest([new("Other Name", "other@example.org")]) { Name = "Some words" },
         "candidates" or "candidateIds" or "testRecordIds" => new List<Guid> { _ids["candidate"] },
-        "interviewIds" when method.Name == nameof(CandidateDecisions.DecideRounds) => new List<Guid>(),
+        "interviewIds" when method.Name == nameof(CandidateDecisions.DecideStages) => new List<Guid>(),
         "interviewIds" => new List<Guid> { _ids["interview"] },
         "points" => 1.0,
         "slot" or "estimate" => 0,

@@ -1,5 +1,5 @@
+using Interview.Data.Teams.People.Table;
 using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Rounds;
 using Interview.Web.Hiring.Deciding;
 using Interview.Web.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
@@ -15,9 +15,9 @@ internal static class DecisionShortcuts
     public static async Task<string?> Decide(
         this App app, Guid user, Guid team, Guid round, Decision decision, string reason, string? shown = null)
     {
-        var rounds = await app.Services.GetRequiredService<CandidateLists>().FindRounds(user, team, [round]);
+        var stages = await app.Services.GetRequiredService<CandidateLists>().FindStages(user, team, [round]);
         var request = new DecisionRequest(team, user, [round], decision, IsNew: true);
         return await app.Services.GetRequiredService<DecisionSaver>()
-            .Save(request, reason, shown ?? ShownResults.Serialize(rounds!));
+            .Save(request, reason, shown ?? ShownResults.Serialize(stages!));
     }
 }

@@ -31,7 +31,7 @@ internal sealed class MessageSnapshot
     public Dictionary<Guid, Candidate> Candidates { get; private init; } = [];
 
     /// <summary>The messages about decisions, by candidate for a test, or by interview.</summary>
-    public Dictionary<Guid, ToldDecision.Round> Decisions { get; private init; } = [];
+    public Dictionary<Guid, ToldDecision.Stage> Decisions { get; private init; } = [];
 
     /// <summary>The groups that tracking systems show, by candidate.</summary>
     public Dictionary<Guid, ScoreGroup?> ToldGroups { get; private init; } = [];

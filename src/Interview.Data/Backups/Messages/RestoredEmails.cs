@@ -119,16 +119,16 @@ internal sealed class RestoredEmails(InterviewDb db, MessageSnapshot old)
         }
     }
 
-    private IEnumerable<(Guid Round, ToldDecision Told)> ListChanges(
-        Dictionary<Guid, ToldDecision.Round> restored, HashSet<Guid> queued) =>
-        from round in restored.Values
-        where !queued.Contains(round.Id)
-        let told = GetLastTold(round, old.Decisions.GetValueOrDefault(round.Id))
-        where told != round.Told
-        select (round.Id, told);
+    private IEnumerable<(Guid Stage, ToldDecision Told)> ListChanges(
+        Dictionary<Guid, ToldDecision.Stage> restored, HashSet<Guid> queued) =>
+        from stage in restored.Values
+        where !queued.Contains(stage.Id)
+        let told = GetLastTold(stage, old.Decisions.GetValueOrDefault(stage.Id))
+        where told != stage.Told
+        select (stage.Id, told);
 
     /// <summary>A restore can't take back what a candidate was told, and a dropped email tells them nothing.</summary>
-    private static ToldDecision GetLastTold(ToldDecision.Round restored, ToldDecision.Round? latest)
+    private static ToldDecision GetLastTold(ToldDecision.Stage restored, ToldDecision.Stage? latest)
     {
         var inBackup = restored.Told.IsQueued ? ToldDecision.None : restored.Told;
         if (latest?.Told.At is null || restored.Told.At > latest.Told.At)

@@ -13,23 +13,23 @@ internal sealed record ToldDecision(Decision? Decision, string? Message, DateTim
     public bool IsQueued => Email is EmailState.Waiting or EmailState.Delayed;
 
     /// <summary>Reads the tests by candidate, except those of people who have deleted their data.</summary>
-    public static Task<Dictionary<Guid, Round>> ReadForTests(InterviewDb db) => db.Candidates
+    public static Task<Dictionary<Guid, Stage>> ReadForTests(InterviewDb db) => db.Candidates
         .Where(row => row.Name != null)
-        .Select(row => new Round(
+        .Select(row => new Stage(
             row.Id,
             row.Decision,
             new ToldDecision(row.SentDecision, row.DecisionMessage, row.DecisionSentAt, row.DecisionEmailState)))
-        .ToDictionaryAsync(round => round.Id);
+        .ToDictionaryAsync(stage => stage.Id);
 
     /// <summary>Reads the interviews, except those of people who have deleted their data.</summary>
-    public static Task<Dictionary<Guid, Round>> ReadForInterviews(InterviewDb db) => db.LiveInterviews
+    public static Task<Dictionary<Guid, Stage>> ReadForInterviews(InterviewDb db) => db.LiveInterviews
         .Where(row => db.Candidates.Any(candidate => candidate.Id == row.CandidateId && candidate.Name != null))
-        .Select(row => new Round(
+        .Select(row => new Stage(
             row.Id,
             row.Decision,
             new ToldDecision(row.SentDecision, row.DecisionMessage, row.DecisionSentAt, row.DecisionEmailState)))
-        .ToDictionaryAsync(round => round.Id);
+        .ToDictionaryAsync(stage => stage.Id);
 
     /// <summary>A test or an interview. Its decision may have changed since its message.</summary>
-    internal sealed record Round(Guid Id, Decision Decision, ToldDecision Told);
+    internal sealed record Stage(Guid Id, Decision Decision, ToldDecision Told);
 }

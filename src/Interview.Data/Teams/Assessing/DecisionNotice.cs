@@ -34,7 +34,7 @@ public sealed record DecisionNotice(string Message, DateTimeOffset SentAt)
             return [];
         }
 
-        // An earlier release sent one message for both rounds, and the page already shows it for the test.
+        // An earlier release sent one message for both stages, and the page already shows it for the test.
         var shownAt = FromTest(candidate)?.SentAt;
         return await (
             from row in db.LiveInterviews

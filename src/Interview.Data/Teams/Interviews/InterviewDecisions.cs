@@ -7,7 +7,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Interviews;
 
-/// <summary>Records the decisions on live interviews. They never change another round's.</summary>
+/// <summary>Records the decisions on live interviews. They never change another stage's.</summary>
 public sealed class InterviewDecisions(TeamAuthorizer authorizer, WrittenAnswers written)
 {
     /// <summary>Records or reopens the decision on all of the interviews, or on none if one is refused.</summary>

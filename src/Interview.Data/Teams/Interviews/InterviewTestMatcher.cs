@@ -16,15 +16,15 @@ internal static class InterviewTestMatcher
     /// <summary>Returns the ID of the test's record for each of a team's interviews that has one.</summary>
     public static Task<Dictionary<Guid, Guid>> Match(
         TeamContext work, IQueryable<LiveInterviewRow> interviews, CancellationToken cancel) =>
-        Match(work, interviews, includesNextRound: false, cancel);
+        Match(work, interviews, includesNextStage: false, cancel);
 
     /// <summary>Also matches an interview that the person passed with a test that they were invited to later.</summary>
-    public static Task<Dictionary<Guid, Guid>> MatchWithNextRound(
+    public static Task<Dictionary<Guid, Guid>> MatchWithNextStage(
         TeamContext work, IQueryable<LiveInterviewRow> interviews, CancellationToken cancel) =>
-        Match(work, interviews, includesNextRound: true, cancel);
+        Match(work, interviews, includesNextStage: true, cancel);
 
     private static async Task<Dictionary<Guid, Guid>> Match(
-        TeamContext work, IQueryable<LiveInterviewRow> interviews, bool includesNextRound, CancellationToken cancel)
+        TeamContext work, IQueryable<LiveInterviewRow> interviews, bool includesNextStage, CancellationToken cancel)
     {
         var found = await (
             from row in interviews
@@ -43,7 +43,7 @@ internal static class InterviewTestMatcher
         var tests = await LoadTestsByRecord(work, cancel);
         foreach (var interview in found.Where(row => row.IsInterviewOnly))
         {
-            var allowsLater = includesNextRound && interview.Decision == Decision.Advance;
+            var allowsLater = includesNextStage && interview.Decision == Decision.Advance;
             var best = tests[interview.CandidateId]
                 .Where(test => allowsLater || DecisionIds.GetTime(test.Id) <= (interview.decidedAt ?? work.Now))
                 .MaxBy(test => (test.SetId == interview.SetId, test.Id < interview.Id, test.IsStarted, test.Id));

@@ -2,28 +2,28 @@ using Interview.Data.Emails;
 using Interview.Data.Model;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.People;
+using Interview.Data.Teams.People.Table;
 using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Rounds;
 using Interview.Data.Teams.Sets;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Messages;
 
-/// <summary>Stores a decision's message with its round: a candidate's row for a test, or an interview's.</summary>
+/// <summary>Stores a decision's message with its stage: a candidate's row for a test, or an interview's.</summary>
 internal static class DecisionMessageWriter
 {
     /// <summary>Saves a message, queues its email if it has one, and logs it.</summary>
-    public static async Task Save(TeamContext work, DecisionStatus round, DecisionMailing letter, byte[]? email)
+    public static async Task Save(TeamContext work, DecisionStatus stage, DecisionMailing letter, byte[]? email)
     {
         var withoutEmail = letter.IsCopied ? (EmailState?)null : EmailState.NoServer;
         var state = email is null ? withoutEmail : EmailState.Waiting;
-        if (round.Source.IsTest)
+        if (stage.Source.IsTest)
         {
-            await InvitationStore.SetSentDecision(work.QueryCandidate(round.Id), letter, state, work.Now);
+            await InvitationStore.SetSentDecision(work.QueryCandidate(stage.Id), letter, state, work.Now);
         }
         else
         {
-            await QueryInterview(work, round).ExecuteUpdateAsync(rows => rows
+            await QueryInterview(work, stage).ExecuteUpdateAsync(rows => rows
                 .SetProperty(row => row.SentDecision, letter.Decision)
                 .SetProperty(row => row.DecisionMessage, letter.Message)
                 .SetProperty(row => row.DecisionSentAt, work.Now)
@@ -31,24 +31,24 @@ internal static class DecisionMessageWriter
                 .SetProperty(row => row.DismissedDecision, (Decision?)null));
         }
 
-        await ReplaceQueuedEmail(work, round, email);
-        var sent = round.Source.IsTest ? TeamAction.SentDecision : TeamAction.SentInterviewDecision;
-        await Log(work, letter.IsCopied ? TeamAction.CopiedDecision : sent, round);
+        await ReplaceQueuedEmail(work, stage, email);
+        var sent = stage.Source.IsTest ? TeamAction.SentDecision : TeamAction.SentInterviewDecision;
+        await Log(work, letter.IsCopied ? TeamAction.CopiedDecision : sent, stage);
     }
 
-    public static async Task Dismiss(TeamContext work, DecisionStatus round)
+    public static async Task Dismiss(TeamContext work, DecisionStatus stage)
     {
-        if (round.Source.IsTest)
+        if (stage.Source.IsTest)
         {
-            await InvitationStore.DismissDecision(work.QueryCandidate(round.Id));
+            await InvitationStore.DismissDecision(work.QueryCandidate(stage.Id));
         }
         else
         {
-            await QueryInterview(work, round)
-                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DismissedDecision, round.Decision));
+            await QueryInterview(work, stage)
+                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DismissedDecision, stage.Decision));
         }
 
-        await Log(work, TeamAction.DismissedDecision, round);
+        await Log(work, TeamAction.DismissedDecision, stage);
     }
 
     /// <summary>Takes back these people's unsent messages about a decision that's no longer the latest.</summary>
@@ -57,17 +57,17 @@ internal static class DecisionMessageWriter
         var records = await CandidateIdentity.ListRecords(work, candidates);
         var queued = await work.Db.Emails
             .Where(row => records.Contains(row.CandidateId!.Value) && row.Later == FollowUpEmailKind.Decision)
-            .Select(row => new { row.Id, row.Tries, Round = row.InterviewId ?? row.CandidateId!.Value })
+            .Select(row => new { row.Id, row.Tries, Stage = row.InterviewId ?? row.CandidateId!.Value })
             .ToListAsync();
         if (queued.Count == 0)
         {
             return;
         }
 
-        var statuses = await DecisionStatusReader.ListUnredacted(work, queued.ConvertAll(email => email.Round));
+        var statuses = await DecisionStatusReader.ListUnredacted(work, queued.ConvertAll(email => email.Stage));
         foreach (var status in statuses.Where(status => status.Sent?.Decision != status.RoleDecision))
         {
-            var email = queued.Find(email => email.Round == status.Id)!;
+            var email = queued.Find(email => email.Stage == status.Id)!;
             var row = work.Db.Emails.Where(other => other.Id == email.Id);
             if (email.Tries > 0 && status.Sent?.Email == EmailState.Waiting)
             {
@@ -81,7 +81,7 @@ internal static class DecisionMessageWriter
         }
     }
 
-    public static Task<int> SaveAsTemplate(TeamContext work, RoundSource source, DecisionMailing letter)
+    public static Task<int> SaveAsTemplate(TeamContext work, StageSource source, DecisionMailing letter)
     {
         var test = work.QueryAssessment(source.Id);
         var set = QuestionSets.QuerySet(work, source.Id);
@@ -95,33 +95,33 @@ internal static class DecisionMessageWriter
         };
     }
 
-    private static Task<int> Clear(TeamContext work, DecisionStatus round) => round.Source.IsTest
-        ? InvitationStore.ClearSentDecision(work.QueryCandidate(round.Id))
-        : QueryInterview(work, round).ExecuteUpdateAsync(rows => rows
+    private static Task<int> Clear(TeamContext work, DecisionStatus stage) => stage.Source.IsTest
+        ? InvitationStore.ClearSentDecision(work.QueryCandidate(stage.Id))
+        : QueryInterview(work, stage).ExecuteUpdateAsync(rows => rows
             .SetProperty(row => row.SentDecision, (Decision?)null)
             .SetProperty(row => row.DecisionMessage, (string?)null)
             .SetProperty(row => row.DecisionSentAt, (DateTimeOffset?)null)
             .SetProperty(row => row.DecisionEmailState, (EmailState?)null));
 
-    private static IQueryable<LiveInterviewRow> QueryInterview(TeamContext work, DecisionStatus round) =>
-        work.Db.LiveInterviews.Where(row => row.Id == round.Id);
+    private static IQueryable<LiveInterviewRow> QueryInterview(TeamContext work, DecisionStatus stage) =>
+        work.Db.LiveInterviews.Where(row => row.Id == stage.Id);
 
-    private static Task Log(TeamContext work, TeamAction action, DecisionStatus round) => work.WriteAuditEntry(
+    private static Task Log(TeamContext work, TeamAction action, DecisionStatus stage) => work.WriteAuditEntry(
         action,
-        round.Record,
-        new AuditDetails { Detail = round.Source.IsTest ? "" : round.Source.Title, After = $"{round.Decision}" });
+        stage.Record,
+        new AuditDetails { Detail = stage.Source.IsTest ? "" : stage.Source.Title, After = $"{stage.Decision}" });
 
-    private static async Task ReplaceQueuedEmail(TeamContext work, DecisionStatus round, byte[]? email)
+    private static async Task ReplaceQueuedEmail(TeamContext work, DecisionStatus stage, byte[]? email)
     {
-        // Cancel the round's queued follow-up emails, because an earlier decision must not arrive after this one.
+        // Cancel the stage's queued follow-up emails, because an earlier decision must not arrive after this one.
         await work.Db.Emails
-            .Where(row => row.CandidateId == round.Record && row.InterviewId == round.InterviewId && row.Later != null)
+            .Where(row => row.CandidateId == stage.Record && row.InterviewId == stage.InterviewId && row.Later != null)
             .ExecuteDeleteAsync();
         if (email is not null)
         {
             var queued = EmailQueue.CreateRow(
-                email, work.Now, EmailQueue.MaxLifetime, candidate: round.Record, later: FollowUpEmailKind.Decision);
-            work.Db.Emails.Add(queued with { InterviewId = round.InterviewId });
+                email, work.Now, EmailQueue.MaxLifetime, candidate: stage.Record, later: FollowUpEmailKind.Decision);
+            work.Db.Emails.Add(queued with { InterviewId = stage.InterviewId });
         }
     }
 }

@@ -16,13 +16,13 @@ public sealed class DecisionMessages(TeamAuthorizer authorizer, EmailQueue queue
     public const int MaxMessageLength = 4000;
 
 
-    /// <summary>Lists those of the given rounds whose decision the member can see, or null if there's none.</summary>
+    /// <summary>Lists those of the given stages whose decision the member can see, or null if there's none.</summary>
     public Task<IReadOnlyList<DecisionRecipient>?> ListRecipients(
-        Guid user, Guid teamId, IReadOnlyCollection<Guid> roundIds, CancellationToken cancel = default) =>
+        Guid user, Guid teamId, IReadOnlyCollection<Guid> stageIds, CancellationToken cancel = default) =>
         authorizer.Read<IReadOnlyList<DecisionRecipient>?>(user, teamId, TeamRight.Curate, async work =>
         {
             var recipients = new List<DecisionRecipient>();
-            foreach (var status in await ListStatuses(work, roundIds, cancel))
+            foreach (var status in await ListStatuses(work, stageIds, cancel))
             {
                 var recipient = await LoadRecipient(work, status, cancel);
 
@@ -72,13 +72,13 @@ public sealed class DecisionMessages(TeamAuthorizer authorizer, EmailQueue queue
     public Task<TeamOutcome> Dismiss(
         Guid user,
         Guid teamId,
-        IReadOnlyCollection<Guid> roundIds,
+        IReadOnlyCollection<Guid> stageIds,
         Decision decision,
         CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             await work.Lock();
-            var statuses = await ListStatuses(work, roundIds, CancellationToken.None);
+            var statuses = await ListStatuses(work, stageIds, CancellationToken.None);
             foreach (var status in statuses.Where(status => status.IsWaiting && status.Decision == decision))
             {
                 await DecisionMessageWriter.Dismiss(work, status);
@@ -134,7 +134,7 @@ public sealed class DecisionMessages(TeamAuthorizer authorizer, EmailQueue queue
         };
     }
 
-    /// <summary>Builds the encrypted emails by round, or returns null if the member sees none of them.</summary>
+    /// <summary>Builds the encrypted emails by stage, or returns null if the member sees none of them.</summary>
     private async Task<Dictionary<Guid, byte[]>?> BuildEmails(
         TeamContext work, DecisionMailing letter, CancellationToken cancel)
     {

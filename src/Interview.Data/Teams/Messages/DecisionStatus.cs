@@ -1,16 +1,16 @@
 using Interview.Data.Emails;
+using Interview.Data.Teams.People.Table;
 using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Rounds;
 
 namespace Interview.Data.Teams.Messages;
 
 /// <summary>The decision on a test or an interview, and whether its candidate has been told.</summary>
 /// <param name="Id">The ID of their record for a test, or of their interview.</param>
 /// <param name="Record">The ID of their record.</param>
-/// <param name="Sent">The last message about this round, if any.</param>
+/// <param name="Sent">The last message about this stage, if any.</param>
 /// <param name="IsDismissed">Whether the team chose to tell them some other way, or not at all.</param>
 public sealed record DecisionStatus(
-    Guid Id, Guid Record, RoundSource Source, Decision Decision, SentDecision? Sent, bool IsDismissed)
+    Guid Id, Guid Record, StageSource Source, Decision Decision, SentDecision? Sent, bool IsDismissed)
 {
     /// <summary>Whether it's the person's latest decision for the role. An earlier one is never told.</summary>
     public bool IsLatest => Decision != Decision.Open && (Role is null || Role.InterviewId == InterviewId);
@@ -30,7 +30,7 @@ public sealed record DecisionStatus(
 
     internal Guid? InterviewId => Source.IsTest ? null : Id;
 
-    /// <summary>Null if this is the only round of its role that can have a decision.</summary>
+    /// <summary>Null if this is the only stage of its role that can have a decision.</summary>
     internal LatestDecision? Role { get; init; }
 }
 

@@ -2,8 +2,8 @@ using Interview.Data.Emails;
 using Interview.Data.Model;
 using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Marking;
+using Interview.Data.Teams.People.Table;
 using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Rounds;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Messages;
@@ -22,7 +22,7 @@ internal sealed class DecisionStatusReader(TeamContext work, WrittenAnswers writ
     /// <summary>Lists the given tests and interviews for a command, which shows none of them.</summary>
     public static async Task<List<DecisionStatus>> ListUnredacted(TeamContext work, List<Guid> ids)
     {
-        var roles = await LatestDecisions.LoadByRound(work, CancellationToken.None);
+        var roles = await LatestDecisions.LoadByStage(work, CancellationToken.None);
         List<DecisionStatus> statuses =
         [
             .. await QueryTests(work, work.Db.Candidates.Where(row => ids.Contains(row.Id))).ToListAsync(),
@@ -48,7 +48,7 @@ internal sealed class DecisionStatusReader(TeamContext work, WrittenAnswers writ
         sent is null || message is null || at is null ? null : new(sent.Value, message, at.Value, email);
 
     private async Task<Dictionary<Guid, LatestDecision>> LoadRoles() =>
-        _roles ??= await LatestDecisions.LoadByRound(work, cancel);
+        _roles ??= await LatestDecisions.LoadByStage(work, cancel);
 
     private async Task<List<DecisionStatus>> Load(
         IQueryable<CandidateRow> tests, IQueryable<LiveInterviewRow> interviews)
@@ -80,7 +80,7 @@ internal sealed class DecisionStatusReader(TeamContext work, WrittenAnswers writ
         select new DecisionStatus(
             row.Id,
             row.Id,
-            new RoundSource(test.Id, test.Terms.Title, test.Terms.OpensAt),
+            new StageSource(test.Id, test.Terms.Title, test.Terms.OpensAt),
             row.Decision,
             ToSent(row.SentDecision, row.DecisionMessage, row.DecisionSentAt, row.DecisionEmailState),
             row.DismissedDecision != null && row.DismissedDecision == row.Decision);
@@ -95,7 +95,7 @@ internal sealed class DecisionStatusReader(TeamContext work, WrittenAnswers writ
         select new DecisionStatus(
             row.Id,
             record.Id,
-            new RoundSource(set.Id, set.Title, null),
+            new StageSource(set.Id, set.Title, null),
             row.Decision,
             ToSent(row.SentDecision, row.DecisionMessage, row.DecisionSentAt, row.DecisionEmailState),
             row.DismissedDecision != null && row.DismissedDecision == row.Decision);

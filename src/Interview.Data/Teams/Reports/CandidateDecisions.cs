@@ -16,7 +16,7 @@ public sealed class CandidateDecisions(
     public const int MaxReasonLength = 2000;
 
     /// <summary>The maximum number of tests and interviews that one command decides on.</summary>
-    public const int MaxRounds = 200;
+    public const int MaxStages = 200;
 
 
     /// <summary>Records or reopens the decision on a candidate's test.</summary>
@@ -29,7 +29,7 @@ public sealed class CandidateDecisions(
         CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
-            if (FindRefusal(decision, reason, roundCount: 1) is { } refusal)
+            if (FindRefusal(decision, reason, stageCount: 1) is { } refusal)
             {
                 return refusal;
             }
@@ -45,7 +45,7 @@ public sealed class CandidateDecisions(
 
     /// <summary>Makes the same decision on tests and interviews, skipping those that already have it.</summary>
     /// <remarks>Saves nothing if any of them is unfinished, or if its candidate withdrew.</remarks>
-    public Task<TeamOutcome> DecideRounds(
+    public Task<TeamOutcome> DecideStages(
         Guid user,
         Guid teamId,
         IReadOnlyCollection<Guid> testRecordIds,
@@ -57,7 +57,7 @@ public sealed class CandidateDecisions(
             user,
             teamId,
             TeamRight.Curate,
-            work => SaveRounds(work, [.. testRecordIds.Distinct()], [.. interviewIds.Distinct()], decision, reason),
+            work => SaveStages(work, [.. testRecordIds.Distinct()], [.. interviewIds.Distinct()], decision, reason),
             cancel);
 
     /// <summary>
@@ -114,7 +114,7 @@ public sealed class CandidateDecisions(
                 Decision = decision,
                 Reason = reason,
                 At = work.Now,
-                IsRoundKnown = true,
+                IsStageKnown = true,
             });
             await work.Db.SaveChangesAsync();
 
@@ -128,7 +128,7 @@ public sealed class CandidateDecisions(
         return outcome;
     }
 
-    internal static TeamOutcome? FindRefusal(Decision decision, string reason, int roundCount)
+    internal static TeamOutcome? FindRefusal(Decision decision, string reason, int stageCount)
     {
         if (!Enum.IsDefined(decision))
         {
@@ -140,7 +140,7 @@ public sealed class CandidateDecisions(
             return TeamOutcome.InvalidDecisionReason;
         }
 
-        return roundCount is 0 or > MaxRounds ? TeamOutcome.InvalidSelection : null;
+        return stageCount is 0 or > MaxStages ? TeamOutcome.InvalidSelection : null;
     }
 
     private static async Task<TeamResult<List<CandidateRow>>> LoadFinishedTests(TeamContext work, List<Guid> ids)
@@ -179,7 +179,7 @@ public sealed class CandidateDecisions(
     private static async Task<bool> NeedsScorecard(TeamContext work, List<Guid> candidates) =>
         (await LiveInterviewPanels.ListUnscoredCandidates(work, CancellationToken.None)).Overlaps(candidates);
 
-    private async Task<TeamOutcome> SaveRounds(
+    private async Task<TeamOutcome> SaveStages(
         TeamContext work, List<Guid> recordIds, List<Guid> interviewIds, Decision decision, string reason)
     {
         if (FindRefusal(decision, reason, recordIds.Count + interviewIds.Count) is { } refusal)
@@ -201,7 +201,7 @@ public sealed class CandidateDecisions(
             return TeamOutcome.InterviewUnfinished;
         }
 
-        // Repeating a round's decision matters if another round has overruled it since.
+        // Repeating a stage's decision matters if another stage has overruled it since.
         var overruled = await LatestDecisions.ListOverruled(work, recordIds, interviewIds, decision);
         var changedTests = tests.Value.Where(row => row.Decision != decision || overruled.Contains(row.Id))
             .Select(row => row.Id);

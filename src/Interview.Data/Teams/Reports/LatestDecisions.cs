@@ -5,9 +5,9 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Reports;
 
-/// <summary>Finds a person's latest decision for a role, whichever round made it.</summary>
+/// <summary>Finds a person's latest decision for a role, whichever stage made it.</summary>
 /// <remarks>
-/// A role's rounds are one invitation to a test, and the interviews that <see cref="InterviewTestMatcher"/> gives it.
+/// A role's stages are one invitation to a test, and the interviews that <see cref="InterviewTestMatcher"/> gives it.
 /// Reopened decisions and canceled interviews don't count. Nothing here is cached, because a decision in another record
 /// doesn't change a test's <see cref="CohortVersion"/>.
 /// </remarks>
@@ -27,8 +27,8 @@ internal static class LatestDecisions
             .Where(row => row.Decision != Decision.Open || row.SentDecision != null);
         var testIds = await InterviewTestMatcher.Match(work, decided, cancel);
         var interviews = (await QueryInterviews(db, decided).ToListAsync(cancel))
-            .Where(round => testIds.ContainsKey(round.Id))
-            .ToLookup(round => testIds[round.Id]);
+            .Where(stage => testIds.ContainsKey(stage.Id))
+            .ToLookup(stage => testIds[stage.Id]);
         var tests = await QueryTests(db, records).ToListAsync(cancel);
         return tests.ToDictionary(test => test.Id, test => ChooseLatest([.. interviews[test.Id], test]));
     }
@@ -55,19 +55,19 @@ internal static class LatestDecisions
         }
 
         var interviewRows = work.Db.LiveInterviews.Where(row => interviews.Contains(row.Id));
-        var testsByRound = await InterviewTestMatcher.Match(work, interviewRows, CancellationToken.None);
+        var testsByStage = await InterviewTestMatcher.Match(work, interviewRows, CancellationToken.None);
         foreach (var record in records)
         {
-            testsByRound[record] = record;
+            testsByStage[record] = record;
         }
 
-        var tests = testsByRound.Values.ToList();
+        var tests = testsByStage.Values.ToList();
         var latest = await Load(work, work.Db.Candidates.Where(row => tests.Contains(row.Id)), CancellationToken.None);
         return
         [
-            .. from round in testsByRound
-               where latest.TryGetValue(round.Value, out var found) && found.Decision != decision
-               select round.Key,
+            .. from stage in testsByStage
+               where latest.TryGetValue(stage.Value, out var found) && found.Decision != decision
+               select stage.Key,
         ];
     }
 
@@ -76,19 +76,19 @@ internal static class LatestDecisions
     /// Interviews without a test are for one role if they're in one record. A test comes first, so that it keeps a
     /// decision that an upgrade also gave to its interview.
     /// </remarks>
-    public static async Task<Dictionary<Guid, LatestDecision>> LoadByRound(TeamContext work, CancellationToken cancel)
+    public static async Task<Dictionary<Guid, LatestDecision>> LoadByStage(TeamContext work, CancellationToken cancel)
     {
         var decided = work.QueryInterviews().Where(row => row.Decision != Decision.Open || row.SentDecision != null);
-        var testIds = await InterviewTestMatcher.MatchWithNextRound(work, decided, cancel);
+        var testIds = await InterviewTestMatcher.MatchWithNextStage(work, decided, cancel);
         var ids = testIds.Values.ToList();
         var tests = QueryTests(work.Db, work.Db.Candidates.Where(row => EF.Parameter(ids).Contains(row.Id)));
-        List<Round> rounds =
+        List<Stage> stages =
             [.. await tests.ToListAsync(cancel), .. await QueryInterviews(work.Db, decided).ToListAsync(cancel)];
         var pairs =
-            from role in rounds.GroupBy(round => testIds.GetValueOrDefault(round.Id, round.Record))
+            from role in stages.GroupBy(stage => testIds.GetValueOrDefault(stage.Id, stage.Record))
             let latest = ChooseLatest([.. role])
-            from round in role
-            select KeyValuePair.Create(round.Id, latest);
+            from stage in role
+            select KeyValuePair.Create(stage.Id, latest);
         return pairs.ToDictionary();
     }
 
@@ -107,12 +107,12 @@ internal static class LatestDecisions
         };
     }
 
-    /// <summary>The first round wins a tie. An upgrade gives an interview the same decision ID as its test.</summary>
-    private static LatestDecision ChooseLatest(List<Round> rounds)
+    /// <summary>The first stage wins a tie. An upgrade gives an interview the same decision ID as its test.</summary>
+    private static LatestDecision ChooseLatest(List<Stage> stages)
     {
-        var sent = rounds.Where(round => round.Email is not (EmailState.Refused or EmailState.GivenUp))
-            .MaxBy(round => round.SentAt)?.Sent;
-        var latest = rounds.Where(round => round.Decision != Decision.Open).MaxBy(round => round.DecisionId);
+        var sent = stages.Where(stage => stage.Email is not (EmailState.Refused or EmailState.GivenUp))
+            .MaxBy(stage => stage.SentAt)?.Sent;
+        var latest = stages.Where(stage => stage.Decision != Decision.Open).MaxBy(stage => stage.DecisionId);
         if (latest is null)
         {
             return new LatestDecision(Decision.Open, InterviewId: null, InterviewTitle: null, sent);
@@ -123,10 +123,10 @@ internal static class LatestDecisions
     }
 
     /// <summary>A decision that came back with the undo of a correction or an update is as old as before.</summary>
-    private static IQueryable<Round> QueryTests(InterviewDb db, IQueryable<CandidateRow> records) =>
+    private static IQueryable<Stage> QueryTests(InterviewDb db, IQueryable<CandidateRow> records) =>
         from row in records
         where db.Assessments.Any(assessment => assessment.Id == row.AssessmentId && !assessment.IsInterviewOnly)
-        select new Round(
+        select new Stage(
             row.Id,
             row.Id,
             null,
@@ -143,11 +143,11 @@ internal static class LatestDecisions
             row.DecisionSentAt,
             row.DecisionEmailState);
 
-    private static IQueryable<Round> QueryInterviews(InterviewDb db, IQueryable<LiveInterviewRow> interviews) =>
+    private static IQueryable<Stage> QueryInterviews(InterviewDb db, IQueryable<LiveInterviewRow> interviews) =>
         from row in interviews
         join set in db.QuestionSets on row.SetId equals set.Id
         orderby row.Id descending
-        select new Round(
+        select new Stage(
             row.Id,
             row.CandidateId,
             set.Title,
@@ -162,7 +162,7 @@ internal static class LatestDecisions
 
     /// <summary>A test or an interview.</summary>
     /// <param name="DecisionId">Orders a person's decisions: see <see cref="DecisionIds"/>.</param>
-    private sealed record Round(
+    private sealed record Stage(
         Guid Id,
         Guid Record,
         string? InterviewTitle,

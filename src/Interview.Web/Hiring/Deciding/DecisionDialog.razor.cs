@@ -1,7 +1,7 @@
 using Interview.Data.Emails;
 using Interview.Data.Teams.Messages;
+using Interview.Data.Teams.People.Table;
 using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Rounds;
 using Interview.Playback.Formatting;
 using Interview.Web.Hiring.People.Table;
 using Interview.Web.Hiring.Reports;
@@ -29,14 +29,14 @@ public sealed partial class DecisionDialog(IJSRuntime js, NavigationManager navi
     private string Verb => Request.Decision == Decision.Open ? "Reopen" : $"{Request.Decision}";
 
     /// <summary>One person's button saves the decision for the whole selection.</summary>
-    private string VerbForSelection => Session.Rounds.Count > 1 ? $"{Verb} all" : Verb;
+    private string VerbForSelection => Session.Stages.Count > 1 ? $"{Verb} all" : Verb;
 
     private string CopyLabel => Session.IsNew ? $"{VerbForSelection} and copy" : "Copy message";
 
     private string OpenMailLabel => Session.IsNew ? $"{VerbForSelection} and open in my mail" : "Open in my mail";
 
     private string Who =>
-        Session.Rounds is [var only] ? only.Name : Numbers.Pluralize(Session.Rounds.Count, "candidate");
+        Session.Stages is [var only] ? only.Name : Numbers.Pluralize(Session.Stages.Count, "candidate");
 
     private string Title => (Session.IsNew, Request.Decision) switch
     {
@@ -46,7 +46,7 @@ public sealed partial class DecisionDialog(IJSRuntime js, NavigationManager navi
         _ => $"Tell {Who} that you declined",
     };
 
-    private string DraftAddress => $"decision/{Request.User}/{Request.Decision}/{string.Join(',', Request.Rounds)}";
+    private string DraftAddress => $"decision/{Request.User}/{Request.Decision}/{string.Join(',', Request.Stages)}";
 
     /// <summary>Opens the dialog, and returns whether it saved anything.</summary>
     internal static async Task<bool> Show(IDialogService dialogs, DecisionRequest request)
@@ -104,10 +104,10 @@ public sealed partial class DecisionDialog(IJSRuntime js, NavigationManager navi
             : null;
     }
 
-    private string Describe(CandidateRound round)
+    private string Describe(HiringStage stage)
     {
-        var told = Session.Statuses.TryGetValue(round.Id, out var status) ? DecisionLabels.Describe(status) : "";
-        return $"{RoundText.DescribeStage(round)} · {told}".Trim(' ', '·');
+        var told = Session.Statuses.TryGetValue(stage.Id, out var status) ? DecisionLabels.Describe(status) : "";
+        return $"{StageText.DescribeState(stage)} · {told}".Trim(' ', '·');
     }
 
     private string DescribeDelivery(List<DecisionRecipient> untold) => untold switch

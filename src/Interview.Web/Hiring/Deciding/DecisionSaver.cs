@@ -1,7 +1,7 @@
 using Interview.Data.Teams;
 using Interview.Data.Teams.Interviews;
+using Interview.Data.Teams.People.Table;
 using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Rounds;
 
 namespace Interview.Web.Hiring.Deciding;
 
@@ -13,19 +13,19 @@ internal sealed class DecisionSaver(CandidateLists lists, CandidateDecisions tes
     public async Task<string?> Save(DecisionRequest request, string reason, string shown)
     {
         var (team, user, ids, decision, _) = request;
-        var rounds = await lists.FindRounds(user, team, ids) ?? [];
-        if (ShownResults.FindChange(shown, rounds, decision) is { } conflict)
+        var stages = await lists.FindStages(user, team, ids) ?? [];
+        if (ShownResults.FindChange(shown, stages, decision) is { } conflict)
         {
             return conflict;
         }
 
-        // A round that's decided by itself doesn't have to be finished: a candidate may not show up.
-        var interviewIds = rounds.OfType<InterviewRound>().Select(interview => interview.Id).ToList();
+        // A stage that's decided by itself doesn't have to be finished: a candidate may not show up.
+        var interviewIds = stages.OfType<InterviewStage>().Select(interview => interview.Id).ToList();
         var outcome = await ((ids, interviewIds) switch
         {
             ([var test], []) => tests.Decide(user, team, test, decision, reason),
             ([_], _) => interviews.Decide(user, team, ids, decision, reason),
-            _ => tests.DecideRounds(user, team, [.. ids.Except(interviewIds)], interviewIds, decision, reason),
+            _ => tests.DecideStages(user, team, [.. ids.Except(interviewIds)], interviewIds, decision, reason),
         });
         return outcome == TeamOutcome.Succeeded ? null : TeamRefusals.DescribeForSelection(outcome);
     }

@@ -1,8 +1,8 @@
 using Interview.Data.Emails;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Messages;
+using Interview.Data.Teams.People.Table;
 using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Rounds;
 
 namespace Interview.Web.Hiring.Deciding;
 
@@ -15,11 +15,11 @@ internal sealed class DecisionSession(
     private readonly HashSet<Guid> _done = [];
     private DecisionRequest _request = null!;
 
-    public IReadOnlyList<CandidateRound> Rounds { get; private set; } = [];
+    public IReadOnlyList<HiringStage> Stages { get; private set; } = [];
 
     public IReadOnlyList<DecisionRecipient> Recipients { get; private set; } = [];
 
-    /// <summary>What was told about these rounds, and about the person's others.</summary>
+    /// <summary>What was told about these stages, and about the person's others.</summary>
     public Dictionary<Guid, DecisionStatus> Statuses { get; private set; } = [];
 
     public string Reason { get; set; } = "";
@@ -42,7 +42,7 @@ internal sealed class DecisionSession(
         _request = request;
         IsNew = request.IsNew;
         await Load();
-        if (request.Decision != Decision.Open && Rounds.All(round => round is TestRound))
+        if (request.Decision != Decision.Open && Stages.All(stage => stage is TestStage))
         {
             Reason = "Based on the test results.";
         }
@@ -59,20 +59,20 @@ internal sealed class DecisionSession(
     public async Task Load()
     {
         // They're listed in the table's order.
-        var rounds = await lists.FindRounds(_request.User, _request.Team, _request.Rounds) ?? [];
-        Rounds = [.. _request.Rounds.Join(rounds, id => id, round => round.Id, (_, round) => round)];
-        List<Guid> ids = [.. _request.Rounds, .. _request.OtherRounds.Select(round => round.Id)];
+        var stages = await lists.FindStages(_request.User, _request.Team, _request.Stages) ?? [];
+        Stages = [.. _request.Stages.Join(stages, id => id, stage => stage.Id, (_, stage) => stage)];
+        List<Guid> ids = [.. _request.Stages, .. _request.OtherStages.Select(stage => stage.Id)];
         var all = await messages.ListRecipients(_request.User, _request.Team, ids) ?? [];
         Statuses = all.ToDictionary(recipient => recipient.Status.Id, recipient => recipient.Status);
-        Recipients = [.. all.Where(recipient => _request.Rounds.Contains(recipient.Status.Id))];
+        Recipients = [.. all.Where(recipient => _request.Stages.Contains(recipient.Status.Id))];
     }
 
-    public async Task<string?> DecideOnly() => await Decide() ?? Finish(_request.Rounds);
+    public async Task<string?> DecideOnly() => await Decide() ?? Finish(_request.Stages);
 
     public async Task<string?> Dismiss()
     {
-        var outcome = await messages.Dismiss(_request.User, _request.Team, _request.Rounds, _request.Decision);
-        return outcome == TeamOutcome.Succeeded ? Finish(_request.Rounds) : TeamRefusals.DescribeForTeam(outcome);
+        var outcome = await messages.Dismiss(_request.User, _request.Team, _request.Stages, _request.Decision);
+        return outcome == TeamOutcome.Succeeded ? Finish(_request.Stages) : TeamRefusals.DescribeForTeam(outcome);
     }
 
     /// <summary>Saves the decision if it's new, and emails everyone who has an address.</summary>
@@ -145,7 +145,7 @@ internal sealed class DecisionSession(
             return null;
         }
 
-        var error = await saver.Save(_request, Reason, _request.Shown ?? ShownResults.Serialize(Rounds));
+        var error = await saver.Save(_request, Reason, _request.Shown ?? ShownResults.Serialize(Stages));
 
         // After a refusal, the member has seen the current results here.
         _request = _request with { Shown = null };
@@ -154,9 +154,9 @@ internal sealed class DecisionSession(
         return error;
     }
 
-    private string? Finish(IEnumerable<Guid> rounds)
+    private string? Finish(IEnumerable<Guid> stages)
     {
-        _done.UnionWith(rounds);
+        _done.UnionWith(stages);
         HasChanged = true;
         return null;
     }

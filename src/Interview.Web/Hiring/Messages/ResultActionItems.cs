@@ -1,8 +1,8 @@
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Messages;
+using Interview.Data.Teams.People.Table;
 using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Rounds;
 using Interview.Data.Teams.Updates;
 using Interview.Playback.Formatting;
 
@@ -60,7 +60,7 @@ internal sealed class ResultActionItems(
             interview => interview is { IsAboutTest: true, Status: not LiveInterviewStatus.Canceled })
             .Select(interview => interview.Candidate.Id);
         return overview.Ranking.ExceptBy(discussed, candidate => candidate.Id)
-            .Count(candidate => TestRound.GetStage(candidate) == RoundStage.ToDecide);
+            .Count(candidate => TestStage.GetState(candidate) == StageState.ToDecide);
     }
 
     private static IEnumerable<ActionItem> ListForAssessment(

@@ -1,5 +1,5 @@
 using Interview.Data.Teams.People;
-using Interview.Data.Teams.Rounds;
+using Interview.Data.Teams.People.Table;
 
 namespace Interview.Web.Hiring.People;
 
@@ -18,6 +18,6 @@ internal static class CandidateUrls
 
     public static string GetPage(Guid team, CandidateRecord record) => GetPage(team, record.Assessment, record.Id);
 
-    public static string GetRanking(Guid team, RoundSource source) =>
+    public static string GetRanking(Guid team, StageSource source) =>
         source.IsTest ? $"/teams/{team}/assessments/{source.Id}" : $"/teams/{team}/sets/{source.Id}/interviews";
 }

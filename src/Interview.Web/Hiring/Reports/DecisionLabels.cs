@@ -26,7 +26,7 @@ internal static class DecisionLabels
         _ => GetLabel(candidate.Decision),
     };
 
-    /// <summary>Says whether a round's candidate has been told. It's empty if there's nothing to tell.</summary>
+    /// <summary>Says whether a stage's candidate has been told. It's empty if there's nothing to tell.</summary>
     public static string Describe(DecisionStatus status) => status switch
     {
         { IsTold: true, Sent.Email: null } => "Message copied",

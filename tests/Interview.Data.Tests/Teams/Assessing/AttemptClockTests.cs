@@ -102,7 +102,7 @@ public abstract class AttemptClockTests(Database database) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Exams_and_mock_rounds_get_their_time_back_too()
+    public async Task Exams_and_mock_stages_get_their_time_back_too()
     {
         var learner = await Learner.StartExam(database);
         var deadline = (await learner.GetSession()).Deadline;

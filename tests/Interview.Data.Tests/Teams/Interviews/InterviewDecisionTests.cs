@@ -81,7 +81,7 @@ public abstract class InterviewDecisionTests(Database database)
         Assert.Single((await Decisions.ListForInterview(Team.Viewer, Team.Id, finished.Id, Later))!);
 
         Task<TeamOutcome> DecideWithTest(params Guid[] interviews) => _test.Service<CandidateDecisions>()
-            .DecideRounds(Team.Owner, Team.Id, [_attempt.Candidate], interviews, Decision.Advance, "Why", Later);
+            .DecideStages(Team.Owner, Team.Id, [_attempt.Candidate], interviews, Decision.Advance, "Why", Later);
     }
 
     [Fact]
@@ -140,7 +140,7 @@ public abstract class InterviewDecisionTests(Database database)
     }
 
     [Theory, InlineData(true), InlineData(false)]
-    public async Task An_advance_no_longer_waits_once_a_later_round_is_declined(bool hasTest)
+    public async Task An_advance_no_longer_waits_once_a_later_stage_is_declined(bool hasTest)
     {
         await TakeTest();
         var first = hasTest ? null : await Hold(null);
@@ -327,7 +327,7 @@ public abstract class InterviewDecisionTests(Database database)
         await _test.Sends(Decision.Decline, _attempt.Candidate);
         await using var db = database.Context();
         await db.Decisions.Where(row => row.CandidateId == _attempt.Candidate)
-            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.IsRoundKnown, false), Later);
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.IsStageKnown, false), Later);
         var third = await Hold(_attempt.Candidate);
         await _test.Decides(Decision.Advance, _attempt.Candidate);
 
@@ -354,7 +354,7 @@ public abstract class InterviewDecisionTests(Database database)
         Assert.Equal(0, (await SendRejection(interview)).Value);
         Assert.Equal(refusal, await Decide(Team.Owner, interview, Decision.Advance));
         Assert.Equal(refusal, await _test.Service<CandidateDecisions>()
-            .DecideRounds(Team.Owner, Team.Id, [], [interview.Id], Decision.Advance, "Why", Later));
+            .DecideStages(Team.Owner, Team.Id, [], [interview.Id], Decision.Advance, "Why", Later));
     }
 
     private async Task TakeTest()

@@ -92,7 +92,7 @@ public abstract class LiveInterviewTests(Database database)
     }
 
     [Fact]
-    public async Task A_merge_leaves_each_round_with_its_own_decision()
+    public async Task A_merge_leaves_each_stage_with_its_own_decision()
     {
         await Start();
         var (assessment, candidate) = await TakeTest();
@@ -126,7 +126,7 @@ public abstract class LiveInterviewTests(Database database)
         var profile = Assert.Single((await Get<CandidateProfiles>().ListForTeam(_team.Viewer, _team.Id, Cancel))!);
         Assert.Null(Assert.Single(profile.Records).TestTitle);
         var list = await _team.ListCandidates(_team.Viewer);
-        Assert.Equal(_interview.Id, Assert.Single(Assert.Single(list.Rows).Rounds).Id);
+        Assert.Equal(_interview.Id, Assert.Single(Assert.Single(list.Rows).Stages).Id);
         Assert.Empty(list.Sources);
         Assert.Null(await Get<AssessmentReports>().GetRanking(_team.Viewer, _team.Id, assessment, Cancel));
     }

@@ -4,9 +4,9 @@ using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Messages;
+using Interview.Data.Teams.People.Table;
 using Interview.Data.Teams.Records;
 using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Rounds;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Microsoft.EntityFrameworkCore;
@@ -84,9 +84,9 @@ public abstract class TestInterviewTests(Database database)
         var due = await _team.ListCandidates(_team.Owner);
         await Get<InterviewDecisions>().Decide(_team.Owner, _team.Id, [interview], Decision.Decline, "Weak", Cancel);
 
-        Assert.Equal(interview, Assert.Single(due.Rows[0].Rounds, round => round.Stage == RoundStage.ToDecide).Id);
-        var counts = (await _team.ListCandidates(_team.Owner, new() { Test = _test })).StageCounts;
-        Assert.Equal((0, 1), (counts[RoundStage.ToDecide], counts[RoundStage.Decided]));
+        Assert.Equal(interview, Assert.Single(due.Rows[0].Stages, stage => stage.State == StageState.ToDecide).Id);
+        var counts = (await _team.ListCandidates(_team.Owner, new() { Test = _test })).StateCounts;
+        Assert.Equal((0, 1), (counts[StageState.ToDecide], counts[StageState.Decided]));
     }
 
     [Fact]

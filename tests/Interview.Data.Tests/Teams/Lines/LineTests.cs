@@ -14,7 +14,7 @@ public abstract class LineTests(Database database)
     private static readonly Dictionary<int, int> Rubrics = new() { [12] = 4, [14] = 3 };
 
     [Fact]
-    public async Task A_round_of_22_has_the_figures_of_the_rules_before_and_after_each_correction()
+    public async Task A_stage_of_22_has_the_figures_of_the_rules_before_and_after_each_correction()
     {
         var (round, doubted) = await Play();
         var udo = round.Attempts[12].Candidate;

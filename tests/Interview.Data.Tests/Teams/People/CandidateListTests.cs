@@ -2,8 +2,8 @@ using System.Text.Json;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Messages;
+using Interview.Data.Teams.People.Table;
 using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Rounds;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Shortcuts;
@@ -35,7 +35,7 @@ public abstract class CandidateListTests(Database database) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_row_has_each_round_with_its_own_decision()
+    public async Task A_row_has_each_stage_with_its_own_decision()
     {
         var ana = await TakeTest("Ana", answer: null);
         await TakeTest("Bo", answer: null);
@@ -44,11 +44,11 @@ public abstract class CandidateListTests(Database database) : IAsyncLifetime
         await Submit(_team.Owner, interview, Recommendation.StrongNo);
 
         var all = await _team.ListCandidates(_team.Viewer);
-        var ranking = await _team.ListCandidates(_team.Viewer, new() { Test = _test, Stage = RoundStage.ToDecide });
+        var ranking = await _team.ListCandidates(_team.Viewer, new() { Test = _test, State = StageState.ToDecide });
 
-        Assert.Equal([Decision.Advance, Decision.Open], all.Rows[0].Rounds.Select(round => round.Decision));
+        Assert.Equal([Decision.Advance, Decision.Open], all.Rows[0].Stages.Select(stage => stage.Decision));
         Assert.Equal(interview, all.Rows[0].Main.Id);
-        Assert.Equal((2, 2, 1), (all.Total, all.StageCounts[RoundStage.ToDecide], all.StageCounts[RoundStage.Decided]));
+        Assert.Equal((2, 2, 1), (all.Total, all.StateCounts[StageState.ToDecide], all.StateCounts[StageState.Decided]));
         Assert.Equal(["Ana", "Bo"], ranking.Rows.Select(row => row.Main.Name));
 
         // Ana is listed for her interview, so selecting her row mustn't change her test's decision.
@@ -142,8 +142,8 @@ public abstract class CandidateListTests(Database database) : IAsyncLifetime
         var all = await _team.ListCandidates(_team.Reviewer);
         var found = await _team.ListCandidates(_team.Reviewer, new() { Test = _test, Search = "ana" });
 
-        Assert.Equal(["Ana", "Candidate 2"], all.Rows.Select(row => Assert.Single(row.Rounds).Name));
-        Assert.Equal(named, Assert.Single(Assert.Single(found.Rows).Rounds).Id);
+        Assert.Equal(["Ana", "Candidate 2"], all.Rows.Select(row => Assert.Single(row.Stages).Name));
+        Assert.Equal(named, Assert.Single(Assert.Single(found.Rows).Stages).Id);
     }
 
     [Fact]
@@ -161,25 +161,25 @@ public abstract class CandidateListTests(Database database) : IAsyncLifetime
         Assert.Equal(before, await DescribeEveryView(_team.Reviewer));
         await Submit(_team.Reviewer, interview, Recommendation.StrongYes);
         var first = (await _team.ListCandidates(_team.Reviewer, new() { Set = _set })).Rows[0];
-        Assert.Equal([Decision.Decline, Decision.Open], first.Rounds.Select(round => round.Decision));
+        Assert.Equal([Decision.Decline, Decision.Open], first.Stages.Select(stage => stage.Decision));
     }
 
     /// <summary>Serializes the rows, scores, and counts of every list, filter, and order.</summary>
     private async Task<string> DescribeEveryView(Guid user)
     {
         CandidateQuery[] lists = [new(), new() { Test = _test }, new() { Set = _set }];
-        var queries = lists.SelectMany(list => Enum.GetValues<RoundStage>()
-            .Select(stage => list with { Stage = stage })
+        var queries = lists.SelectMany(list => Enum.GetValues<StageState>()
+            .Select(state => list with { State = state })
             .Append(list with { IsUntold = true })
             .Concat(Enum.GetValues<CandidateOrder>().Select(order => list with { Order = order })));
         var views = new List<object>();
         foreach (var query in queries)
         {
             var list = await _team.ListCandidates(user, query);
-            var rounds = list.Rows.SelectMany(row => row.Rounds).ToList();
+            var stages = list.Rows.SelectMany(row => row.Stages).ToList();
             views.Add(list with { Overview = null });
-            views.Add(rounds.OfType<TestRound>().Select(test => test.Result.Points));
-            views.Add(rounds.OfType<InterviewRound>().Select(live => live.Interview.Scorecards));
+            views.Add(stages.OfType<TestStage>().Select(test => test.Result.Points));
+            views.Add(stages.OfType<InterviewStage>().Select(live => live.Interview.Scorecards));
         }
 
         return JsonSerializer.Serialize(views);

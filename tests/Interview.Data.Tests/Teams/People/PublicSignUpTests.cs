@@ -76,7 +76,7 @@ public abstract class PublicSignUpTests(Database database) : IAsyncLifetime
 
         var table = await _team.ListCandidates(_team.Curator);
 
-        Assert.Equal([1, 1, 1], table.Rows.Select(row => row.Rounds.Count));
+        Assert.Equal([1, 1, 1], table.Rows.Select(row => row.Stages.Count));
         Assert.Equal([true, false, true], table.Rows.Select(row => row.MayBeDuplicate));
     }
 

@@ -87,7 +87,7 @@ public abstract class DecisionTests(Database database)
         Assert.Equal("Open", await LoadDecisions(round));
 
         Task<TeamOutcome> DecideBoth() => round.Service<CandidateDecisions>()
-            .DecideRounds(team.Owner, team.Id, ids, [], Decision.Advance, "Why", round.Later);
+            .DecideStages(team.Owner, team.Id, ids, [], Decision.Advance, "Why", round.Later);
     }
 
     [Fact]
@@ -174,7 +174,7 @@ public abstract class DecisionTests(Database database)
     {
         var ids = Array.ConvertAll(indexes, index => round.Attempts[index].Candidate);
         return round.Service<CandidateDecisions>()
-            .DecideRounds(round.Team.Owner, round.Team.Id, ids, [], decision, "Why", round.Later);
+            .DecideStages(round.Team.Owner, round.Team.Id, ids, [], decision, "Why", round.Later);
     }
 
     private static Task<TeamResult<int>> SendRejection(ScriptedRound round, Guid candidate) =>

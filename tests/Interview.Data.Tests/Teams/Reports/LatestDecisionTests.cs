@@ -63,7 +63,7 @@ public abstract class LatestDecisionTests(Database database) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task The_round_that_was_decided_last_counts()
+    public async Task The_stage_that_was_decided_last_counts()
     {
         var first = await Hold(_ann);
         var second = await Hold(_ann);
@@ -281,10 +281,10 @@ public abstract class LatestDecisionTests(Database database) : IAsyncLifetime
         await Decide(interview, Decision.Decline);
         var decisions = _test.Service<CandidateDecisions>();
 
-        await decisions.DecideRounds(Team.Owner, Team.Id, [_ann], [], Decision.Advance, "After all", Later);
+        await decisions.DecideStages(Team.Owner, Team.Id, [_ann], [], Decision.Advance, "After all", Later);
         await AssertEveryReaderGets(Decision.Advance);
 
-        await decisions.DecideRounds(Team.Owner, Team.Id, [], [interview.Id], Decision.Decline, "Still", Later);
+        await decisions.DecideStages(Team.Owner, Team.Id, [], [interview.Id], Decision.Decline, "Still", Later);
         await AssertEveryReaderGets(Decision.Decline);
     }
 

@@ -38,7 +38,7 @@ internal sealed class RandomRound(ScriptedRound round, Random random)
             < 11 => round.Marks(Team.Curator, attempt, 0, [.. Enumerable.Range(0, random.Next(4))]),
             < 14 => round.Marks(Team.Reviewer, attempt, 0, [.. Enumerable.Range(0, random.Next(4))]),
             < 16 => round.Service<CandidateDecisions>()
-                .DecideRounds(Team.Owner, Team.Id, [attempt.Candidate], [], decision, "Agreed", round.Later),
+                .DecideStages(Team.Owner, Team.Id, [attempt.Candidate], [], decision, "Agreed", round.Later),
             16 => Resume(attempt, key),
             17 => round.Service<CandidateProfiles>()
                 .Rename(Team.Owner, Team.Id, attempt.Candidate, $"Name {random.Next()}", round.Later),

@@ -67,7 +67,7 @@ public abstract class ResultCacheTests(Database database)
             () => Type(offline),
             () => round.Marks(team.Curator, round.Attempts[0], 1, 0, 1),
             () => round.Marks(team.Reviewer, round.Attempts[0], 1, 0),
-            () => round.Service<CandidateDecisions>().DecideRounds(
+            () => round.Service<CandidateDecisions>().DecideStages(
                 team.Owner, team.Id, [round.Attempts[0].Candidate], [], Decision.Advance, "Good", Cancel),
             () => db.Candidates.Where(row => row.Id == slow.Candidate)
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Name, (string?)null), Cancel),

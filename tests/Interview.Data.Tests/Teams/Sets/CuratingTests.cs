@@ -1,7 +1,7 @@
 using Interview.Data.Teams;
 using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Items;
-using Interview.Data.Teams.Rounds;
+using Interview.Data.Teams.People.Table;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Teams.Updates;
@@ -60,7 +60,7 @@ public abstract class CuratingTests(Database database)
 
         var list = await test.Team.ListCandidates(test.Team.Owner, new() { Set = test.Set });
 
-        var earlier = (InterviewRound)list.Rows.Single(row => row.Main.Name == "Earlier").Main;
+        var earlier = (InterviewStage)list.Rows.Single(row => row.Main.Name == "Earlier").Main;
         Assert.Equal((isApart, hasNote), (earlier.QuestionsChangedAt is not null, earlier.HasEarlierWording));
         Assert.Equal(isApart ? "Later" : "Earlier", list.Rows[0].Main.Name);
 

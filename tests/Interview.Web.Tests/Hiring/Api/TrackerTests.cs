@@ -124,7 +124,7 @@ public sealed partial class TrackerTests(TrackerApp app) : IClassFixture<Tracker
     }
 
     [Theory, InlineData("greenhouse"), InlineData("ashby")]
-    public async Task A_system_gets_the_decision_on_an_interview_with_the_name_of_that_round(string name)
+    public async Task A_system_gets_the_decision_on_an_interview_with_the_name_of_that_stage(string name)
     {
         var (team, assessment, tracker) = await Connect(name, Choice);
         var id = name == "ashby"

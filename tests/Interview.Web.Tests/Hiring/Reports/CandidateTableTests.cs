@@ -2,7 +2,7 @@ using AngleSharp.Dom;
 using Bunit;
 using Bunit.Rendering;
 using Interview.Data.Teams;
-using Interview.Data.Teams.Rounds;
+using Interview.Data.Teams.People.Table;
 using Interview.Questions.Kinds.Open;
 using Interview.Web.Hiring.People.Table;
 using Interview.Web.Shared.Mud;
@@ -89,7 +89,7 @@ public sealed class CandidateTableTests(TeamApp app)
         var team = await HiringTeam.Create(app);
         var test = await team.Assesses(Choice);
         await team.Invites(test, "Omar", "o@example.org");
-        await using var table = OpenTable(team, new CandidateQuery { Stage = RoundStage.Waiting, Search = "omar" });
+        await using var table = OpenTable(team, new CandidateQuery { State = StageState.Waiting, Search = "omar" });
 
         await table.Press("All sets");
         await table.Page.WaitForElementAsync($"a[href='{test}?show=waiting&q=omar']");

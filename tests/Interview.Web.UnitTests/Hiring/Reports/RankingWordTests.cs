@@ -1,6 +1,6 @@
 using Interview.Data.Teams.Lines;
+using Interview.Data.Teams.People.Table;
 using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Rounds;
 using Interview.Web.Hiring.PassingScores;
 using Interview.Web.Hiring.People.Table;
 
@@ -18,12 +18,12 @@ public sealed class RankingWordTests
     {
         var candidate = Scored(20) with { ReviewsMissing = missing, IsFinal = missing == 0, Decision = decision };
 
-        Assert.Equal(next, RoundText.DescribeStage(new TestRound(new(Guid.Empty, "", null), candidate, null!)));
+        Assert.Equal(next, StageText.DescribeState(new TestStage(new(Guid.Empty, "", null), candidate, null!)));
     }
 
     [Fact]
     public void A_candidate_who_withdrew_needs_no_decision() => Assert.Equal(
-        RoundStage.Closed, TestRound.GetStage(Scored(20) with { IsFinal = true, HasWithdrawn = true }));
+        StageState.Closed, TestStage.GetState(Scored(20) with { IsFinal = true, HasWithdrawn = true }));
 
     [Fact]
     public void A_candidate_who_withdrew_is_not_counted_and_is_listed_last()

@@ -61,8 +61,8 @@ internal sealed class TrackedResults(TrackedCandidates tracked, Candidates candi
         yield return new("decision", "Decision", DecisionLabels.GetLabel(candidate.Decision));
         if (candidate.Decision != Decision.Open)
         {
-            var round = candidate.DecidedInterview is { } title ? $"Interview: {title}" : "Test";
-            yield return new("round", "Round", round);
+            var stage = candidate.DecidedInterview is { } title ? $"Interview: {title}" : "Test";
+            yield return new("round", "Round", stage);
         }
 
         yield return new("minutes", "Minutes", (int)Math.Ceiling(result.Time.Took.TotalMinutes));

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Members;
-using Interview.Data.Teams.Rounds;
+using Interview.Data.Teams.People.Table;
 using Interview.Web.Hiring.Interviewing;
 using Interview.Web.Hiring.PassingScores;
 using Interview.Web.Hiring.Reports;
@@ -47,25 +47,25 @@ internal static class CandidateExport
             rows,
             ("name", "Name", row => row.Main.Name),
             ("email", "Email", row => row.Email),
-            ("test", "Test", ForTests(round => round.Source.Title)),
-            ("points", "Points", ForTests(round => RoundPoints((round as TestRound)?.Result.Points))),
-            ("pointsPossible", "Points possible", ForTests(round => RoundPoints((round as TestRound)?.Result.Highest))),
+            ("test", "Test", ForTests(stage => stage.Source.Title)),
+            ("points", "Points", ForTests(stage => RoundPoints((stage as TestStage)?.Result.Points))),
+            ("pointsPossible", "Points possible", ForTests(stage => RoundPoints((stage as TestStage)?.Result.Highest))),
             ("testResult", "Test result", ForTests(DescribeResult)),
-            ("testDecision", "Test decision", ForTests(RoundText.DescribeStage)),
-            ("interview", "Interview", ForInterviews(round => round.Source.Title)),
+            ("testDecision", "Test decision", ForTests(StageText.DescribeState)),
+            ("interview", "Interview", ForInterviews(stage => stage.Source.Title)),
             ("recommendations", "Recommendations", ForInterviews(ListRecommendations)),
-            ("interviewResult", "Interview result", ForInterviews(round => RoundText.DescribeScore(round.Interview))),
-            ("interviewDecision", "Interview decision", ForInterviews(RoundText.DescribeStage)),
-            ("notTold", "Not told", row => row.Rounds.Any(round => round.IsUntold) ? "yes" : "no"));
+            ("interviewResult", "Interview result", ForInterviews(stage => StageText.DescribeScore(stage.Interview))),
+            ("interviewDecision", "Interview decision", ForInterviews(StageText.DescribeState)),
+            ("notTold", "Not told", row => row.Stages.Any(stage => stage.IsUntold) ? "yes" : "no"));
 
-        Func<ListedCandidate, object?> ForTests(Func<CandidateRound, object?> getValue) =>
+        Func<ListedCandidate, object?> ForTests(Func<HiringStage, object?> getValue) =>
             row => Join([.. row.ListTests(query).Select(getValue)]);
 
-        Func<ListedCandidate, object?> ForInterviews(Func<InterviewRound, object?> getValue) =>
-            row => Join([.. row.ListInterviews(query).Cast<InterviewRound>().Select(getValue)]);
+        Func<ListedCandidate, object?> ForInterviews(Func<InterviewStage, object?> getValue) =>
+            row => Join([.. row.ListInterviews(query).Cast<InterviewStage>().Select(getValue)]);
     }
 
-    /// <summary>A person's rounds share a cell, in the same order in every column. One number stays a number.</summary>
+    /// <summary>A person's stages share a cell, in the same order in every column. One number stays a number.</summary>
     private static object? Join(List<object?> values) => values switch
     {
         [] or [""] => null,
@@ -75,15 +75,15 @@ internal static class CandidateExport
 
     private static double? RoundPoints(double? points) => points is { } known ? Math.Round(known, 2) : null;
 
-    private static string? DescribeResult(CandidateRound round) => round switch
+    private static string? DescribeResult(HiringStage stage) => stage switch
     {
-        InvitedRound { IsColleague: true } colleague => $"{colleague.Status} (colleague)",
-        InvitedRound invited => $"{invited.Status}",
-        TestRound { Result.NeedsReview: true } => "Points so far",
-        TestRound { Result.Group: { } group } => ScoreScaleText.GetLabel(group),
+        InvitedStage { IsColleague: true } colleague => $"{colleague.Status} (colleague)",
+        InvitedStage invited => $"{invited.Status}",
+        TestStage { Result.NeedsReview: true } => "Points so far",
+        TestStage { Result.Group: { } group } => ScoreScaleText.GetLabel(group),
         _ => null,
     };
 
-    private static string ListRecommendations(InterviewRound round) =>
-        string.Join(", ", round.Interview.Scorecards.Select(card => LiveInterviewText.GetLabel(card.Recommendation)));
+    private static string ListRecommendations(InterviewStage stage) =>
+        string.Join(", ", stage.Interview.Scorecards.Select(card => LiveInterviewText.GetLabel(card.Recommendation)));
 }

@@ -1,7 +1,7 @@
 using Interview.Data.Emails;
 using Interview.Data.Teams.Members;
+using Interview.Data.Teams.People.Table;
 using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Rounds;
 using Interview.Playback.Formatting;
 using Interview.Web.Hiring.Deciding;
 using Microsoft.AspNetCore.Components;
@@ -16,7 +16,7 @@ public sealed partial class CandidateGrid(TeamStore teams, IDialogService dialog
 {
     private static readonly TimeSpan EmailCheckInterval = TimeSpan.FromSeconds(2);
 
-    private readonly SelectedRounds _selected = new();
+    private readonly SelectedStages _selected = new();
     private readonly PeriodicTimer _timer = new(EmailCheckInterval, time);
     private MudDataGrid<ListedCandidate> _grid = null!;
     private CandidateTable? _table;
@@ -48,15 +48,15 @@ public sealed partial class CandidateGrid(TeamStore teams, IDialogService dialog
     };
 
     private string LimitText =>
-        $"You can decide on up to {CandidateDecisions.MaxRounds} together, "
+        $"You can decide on up to {CandidateDecisions.MaxStages} together, "
         + $"so that leaves {Numbers.FormatCount(_selected.LeftOut)} for afterward.";
 
     /// <inheritdoc/>
     public void Dispose() => _timer.Dispose();
 
-    internal Task Decide(List<CandidateRound> rounds, Decision decision) => ShowDialog(rounds, decision, isNew: true);
+    internal Task Decide(List<HiringStage> stages, Decision decision) => ShowDialog(stages, decision, isNew: true);
 
-    internal Task Tell(List<CandidateRound> rounds, Decision decision) => ShowDialog(rounds, decision, isNew: false);
+    internal Task Tell(List<HiringStage> stages, Decision decision) => ShowDialog(stages, decision, isNew: false);
 
     /// <summary>Posts one of the page's forms about an invitation.</summary>
     internal async Task Post(string form, string url, Guid candidate) =>
@@ -128,27 +128,27 @@ public sealed partial class CandidateGrid(TeamStore teams, IDialogService dialog
 
     /// <summary>Lists a group's rows on all pages.</summary>
     private IEnumerable<ListedCandidate> ListGroup(object? heading) =>
-        _table!.List.AllRows.Where(row => RoundText.GetGroup(row.Main) == heading as string);
+        _table!.List.AllRows.Where(row => StageText.GetGroup(row.Main) == heading as string);
 
-    private string CountGroup(CandidateRound round) =>
-        _table!.List.GroupCounts.TryGetValue(RankingGroups.Of(round), out var count) ? Numbers.FormatCount(count) : "";
+    private string CountGroup(HiringStage stage) =>
+        _table!.List.GroupCounts.TryGetValue(RankingGroups.Of(stage), out var count) ? Numbers.FormatCount(count) : "";
 
-    private List<CandidateRound> ListSelected() =>
+    private List<HiringStage> ListSelected() =>
         [.. _table!.ListSelectable(_table.List.AllRows).Where(_selected.Contains)];
 
-    private void Select(List<CandidateRound> rounds, bool isSelected)
+    private void Select(List<HiringStage> stages, bool isSelected)
     {
         if (isSelected)
         {
-            _selected.Add(rounds);
+            _selected.Add(stages);
         }
         else
         {
-            _selected.Remove(rounds);
+            _selected.Remove(stages);
         }
     }
 
-    private async Task ShowDialog(List<CandidateRound> rounds, Decision decision, bool isNew)
+    private async Task ShowDialog(List<HiringStage> stages, Decision decision, bool isNew)
     {
         // Ignore the second half of a double click.
         if (_isDialogOpen)
@@ -157,21 +157,21 @@ public sealed partial class CandidateGrid(TeamStore teams, IDialogService dialog
         }
 
         _isDialogOpen = true;
-        var person = rounds is [var only]
-            ? _table!.List.AllRows.FirstOrDefault(row => row.Rounds.Any(round => round.Id == only.Id))
+        var person = stages is [var only]
+            ? _table!.List.AllRows.FirstOrDefault(row => row.Stages.Any(stage => stage.Id == only.Id))
             : null;
-        var request = new DecisionRequest(TeamId, User, rounds.ConvertAll(round => round.Id), decision, isNew)
+        var request = new DecisionRequest(TeamId, User, stages.ConvertAll(stage => stage.Id), decision, isNew)
         {
-            OtherRounds = [.. person?.Rounds.Where(round => round.Id != rounds[0].Id) ?? []],
-            Shown = ShownResults.Serialize(rounds),
+            OtherStages = [.. person?.Stages.Where(stage => stage.Id != stages[0].Id) ?? []],
+            Shown = ShownResults.Serialize(stages),
         };
         if (await DecisionDialog.Show(dialogs, request))
         {
-            _selected.Remove(rounds);
+            _selected.Remove(stages);
         }
 
         _isDialogOpen = false;
         await Show(_table!.Query);
-        await (await Import()).InvokeVoidAsync("restoreFocus", rounds[0].Id);
+        await (await Import()).InvokeVoidAsync("restoreFocus", stages[0].Id);
     }
 }

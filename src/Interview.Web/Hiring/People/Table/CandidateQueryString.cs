@@ -1,4 +1,4 @@
-using Interview.Data.Teams.Rounds;
+using Interview.Data.Teams.People.Table;
 using Interview.Web.Shared.Controls;
 
 namespace Interview.Web.Hiring.People.Table;
@@ -6,18 +6,18 @@ namespace Interview.Web.Hiring.People.Table;
 /// <summary>Keeps the table's filter, search, order, and page in its URL.</summary>
 internal static class CandidateQueryString
 {
-    private static readonly Dictionary<string, RoundStage> Stages = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, StageState> States = new(StringComparer.Ordinal)
     {
-        ["decide"] = RoundStage.ToDecide,
-        ["review"] = RoundStage.ToGrade,
-        ["waiting"] = RoundStage.Waiting,
-        ["decided"] = RoundStage.Decided,
+        ["decide"] = StageState.ToDecide,
+        ["review"] = StageState.ToGrade,
+        ["waiting"] = StageState.Waiting,
+        ["decided"] = StageState.Decided,
     };
 
     private static readonly Dictionary<string, CandidateOrder> Orders = new(StringComparer.Ordinal)
     {
         ["name"] = CandidateOrder.Name,
-        ["next"] = CandidateOrder.Stage,
+        ["next"] = CandidateOrder.State,
         ["test"] = CandidateOrder.Test,
         ["test-decision"] = CandidateOrder.TestDecision,
         ["interview"] = CandidateOrder.Interview,
@@ -31,7 +31,7 @@ internal static class CandidateQueryString
         var order = Orders.GetValueOrDefault(key.TrimStart('-'));
         return new CandidateQuery
         {
-            Stage = Stages.TryGetValue(show ?? "", out var stage) ? stage : null,
+            State = States.TryGetValue(show ?? "", out var state) ? state : null,
             IsUntold = show == CandidateUrls.Untold,
             Search = search?.Trim() ?? "",
             Page = Pager.ParsePage(page),
@@ -45,7 +45,7 @@ internal static class CandidateQueryString
         var order = Orders.FirstOrDefault(entry => entry.Value == query.Order).Key;
         KeyValuePair<string, string?>[] parameters =
         [
-            new("show", query.IsUntold ? CandidateUrls.Untold : Stages.FirstOrDefault(x => x.Value == query.Stage).Key),
+            new("show", query.IsUntold ? CandidateUrls.Untold : States.FirstOrDefault(x => x.Value == query.State).Key),
             new("q", query.Search),
             new("sort", query.IsDescending ? $"-{order}" : order),
             new("page", query.Page > 1 ? $"{query.Page}" : ""),

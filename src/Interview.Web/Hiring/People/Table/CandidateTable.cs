@@ -1,7 +1,7 @@
 using Interview.Data.Teams;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Messages;
-using Interview.Data.Teams.Rounds;
+using Interview.Data.Teams.People.Table;
 using Interview.Web.Shared.Controls;
 
 namespace Interview.Web.Hiring.People.Table;
@@ -10,7 +10,7 @@ namespace Interview.Web.Hiring.People.Table;
 public sealed record CandidateTable(Team Team, CandidateQuery Query, CandidateList List)
 {
     /// <summary>What's ranked, or null if everyone is listed.</summary>
-    public RoundSource? Source { get; init; }
+    public StageSource? Source { get; init; }
 
     /// <summary>The ranked candidates with an answer that matches a model answer.</summary>
     public IReadOnlySet<Guid>? Flagged { get; init; }
@@ -21,21 +21,21 @@ public sealed record CandidateTable(Team Team, CandidateQuery Query, CandidateLi
 
     public string TeamUrl => $"/teams/{Team.Id}";
 
-    public IEnumerable<CandidateRound> Rounds => List.Rows.SelectMany(row => row.Rounds);
+    public IEnumerable<HiringStage> Stages => List.Rows.SelectMany(row => row.Stages);
 
-    public bool HasInterviews => List.Sources.Any(source => !source.IsTest) || Rounds.OfType<InterviewRound>().Any();
+    public bool HasInterviews => List.Sources.Any(source => !source.IsTest) || Stages.OfType<InterviewStage>().Any();
 
     /// <summary>Returns the URL that a test's or a set's own pages start with.</summary>
-    internal string GetBaseUrl(RoundSource source) =>
+    internal string GetBaseUrl(StageSource source) =>
         source.IsTest ? $"{TeamUrl}/assessments/{source.Id}" : $"{TeamUrl}/sets/{source.Id}";
 
-    internal string GetRankingUrl(RoundSource? source) =>
+    internal string GetRankingUrl(StageSource? source) =>
         source is null ? $"{TeamUrl}/candidates" : CandidateUrls.GetRanking(Team.Id, source);
 
     internal string GetUrl(CandidateQuery query) => $"{GetRankingUrl(Source)}{query.ToQueryString()}";
 
     /// <summary>Returns the URL of another list, with this one's filter, search, and order.</summary>
-    internal string GetUrlFor(RoundSource? source) =>
+    internal string GetUrlFor(StageSource? source) =>
         $"{GetRankingUrl(source)}{(Query with { Page = 1 }).ToQueryString()}";
 
     internal string GetDownloadUrl(string format)
@@ -49,14 +49,14 @@ public sealed record CandidateTable(Team Team, CandidateQuery Query, CandidateLi
         return $"{TeamUrl}/candidates.{format}{query}";
     }
 
-    /// <summary>Returns what a round's candidate was told, or null if that's hidden.</summary>
-    internal DecisionStatus? FindStatus(CandidateRound round) => List.Statuses.GetValueOrDefault(round.Id);
+    /// <summary>Returns what a stage's candidate was told, or null if that's hidden.</summary>
+    internal DecisionStatus? FindStatus(HiringStage stage) => List.Statuses.GetValueOrDefault(stage.Id);
 
-    internal string GetReportUrl(CandidateRound round) =>
-        CandidateUrls.GetPage(Team.Id, round.Assessment, round.Record);
+    internal string GetReportUrl(HiringStage stage) =>
+        CandidateUrls.GetPage(Team.Id, stage.Assessment, stage.Record);
 
     /// <summary>Returns a source's title, with whatever tells it from a test that has the same one.</summary>
-    internal string GetLabel(RoundSource source)
+    internal string GetLabel(StageSource source)
     {
         if (!List.Sources.Any(other => other.IsTest && other != source && other.Title == source.Title))
         {
@@ -68,8 +68,8 @@ public sealed record CandidateTable(Team Team, CandidateQuery Query, CandidateLi
             : $"{source.Title} (interviews)";
     }
 
-    /// <summary>Lists the rounds that the member can select in some rows.</summary>
-    internal IEnumerable<CandidateRound> ListSelectable(IEnumerable<ListedCandidate> rows) => CanCurate
-        ? rows.Select(row => row.Selectable).OfType<CandidateRound>().DistinctBy(round => round.Id)
+    /// <summary>Lists the stages that the member can select in some rows.</summary>
+    internal IEnumerable<HiringStage> ListSelectable(IEnumerable<ListedCandidate> rows) => CanCurate
+        ? rows.Select(row => row.Selectable).OfType<HiringStage>().DistinctBy(stage => stage.Id)
         : [];
 }

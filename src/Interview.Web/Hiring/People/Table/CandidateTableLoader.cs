@@ -1,6 +1,6 @@
 using Interview.Data.Teams.Leaks;
 using Interview.Data.Teams.Members;
-using Interview.Data.Teams.Rounds;
+using Interview.Data.Teams.People.Table;
 using Interview.Data.Teams.Sets;
 
 namespace Interview.Web.Hiring.People.Table;
@@ -27,6 +27,6 @@ internal sealed class CandidateTableLoader(CandidateLists lists, QuestionSets se
         }
 
         var set = query.Set is { } id ? await sets.Find(user, team.Id, id) : null;
-        return set is null ? table : table with { Source = new RoundSource(set.Id, set.Title, OpensAt: null) };
+        return set is null ? table : table with { Source = new StageSource(set.Id, set.Title, OpensAt: null) };
     }
 }

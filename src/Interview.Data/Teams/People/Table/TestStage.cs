@@ -1,11 +1,11 @@
 using Interview.Data.Teams.Lines;
 using Interview.Data.Teams.Reports;
 
-namespace Interview.Data.Teams.Rounds;
+namespace Interview.Data.Teams.People.Table;
 
 /// <summary>A test that a candidate has finished.</summary>
-public sealed record TestRound(RoundSource Source, RankedCandidate Result, ScoreScale Scale)
-    : CandidateRound(Result.Id, Source.Id, Source)
+public sealed record TestStage(StageSource Source, RankedCandidate Result, ScoreScale Scale)
+    : HiringStage(Result.Id, Source.Id, Source)
 {
     /// <inheritdoc/>
     public override Guid Id => Record;
@@ -17,7 +17,7 @@ public sealed record TestRound(RoundSource Source, RankedCandidate Result, Score
     public override string? Email => Result.Email;
 
     /// <inheritdoc/>
-    public override RoundStage Stage => IsLeftToInterview ? RoundStage.Closed : GetStage(Result);
+    public override StageState State => IsLeftToInterview ? StageState.Closed : GetState(Result);
 
     /// <summary>Whether it has no decision, and needs none, because an interview talks through it.</summary>
     public bool IsLeftToInterview { get; init; }
@@ -32,26 +32,26 @@ public sealed record TestRound(RoundSource Source, RankedCandidate Result, Score
     public bool IsAnonymous => Result.Name is null && !HasWithdrawn;
 
     /// <summary>Returns where a finished test stands.</summary>
-    public static RoundStage GetStage(RankedCandidate result) => result switch
+    public static StageState GetState(RankedCandidate result) => result switch
     {
-        { HasWithdrawn: true } => RoundStage.Closed,
-        { IsForReader: true } => RoundStage.ToGrade,
-        { NeedsScorecard: true } => RoundStage.Waiting,
-        { Decision: not Reports.Decision.Open } => RoundStage.Decided,
-        { ReopenedMinutes: not null } => RoundStage.Waiting,
-        { IsFinal: true } => RoundStage.ToDecide,
-        _ => RoundStage.ToGrade,
+        { HasWithdrawn: true } => StageState.Closed,
+        { IsForReader: true } => StageState.ToGrade,
+        { NeedsScorecard: true } => StageState.Waiting,
+        { Decision: not Reports.Decision.Open } => StageState.Decided,
+        { ReopenedMinutes: not null } => StageState.Waiting,
+        { IsFinal: true } => StageState.ToDecide,
+        _ => StageState.ToGrade,
     };
 
     /// <summary>Marks the undecided tests that one of the interviews talks through.</summary>
-    internal static List<CandidateRound> LeaveToInterviews(List<CandidateRound> rounds)
+    internal static List<HiringStage> LeaveToInterviews(List<HiringStage> stages)
     {
-        var discussed = rounds.Where(round => round is InterviewRound { Interview.IsAboutTest: true })
-            .Select(round => round.Record)
+        var discussed = stages.Where(stage => stage is InterviewStage { Interview.IsAboutTest: true })
+            .Select(stage => stage.Record)
             .ToHashSet();
-        return rounds.ConvertAll(round =>
-            round is TestRound { Stage: RoundStage.ToDecide } test && discussed.Contains(test.Record)
+        return stages.ConvertAll(stage =>
+            stage is TestStage { State: StageState.ToDecide } test && discussed.Contains(test.Record)
                 ? test with { IsLeftToInterview = true }
-                : round);
+                : stage);
     }
 }

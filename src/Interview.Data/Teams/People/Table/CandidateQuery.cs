@@ -1,7 +1,7 @@
 using System.Globalization;
 using Interview.Data.Teams.Reports;
 
-namespace Interview.Data.Teams.Rounds;
+namespace Interview.Data.Teams.People.Table;
 
 /// <summary>Selects a page of a team's candidates.</summary>
 public sealed record CandidateQuery
@@ -12,8 +12,8 @@ public sealed record CandidateQuery
     /// <summary>The set whose interviews are ranked, if any.</summary>
     public Guid? Set { get; init; }
 
-    /// <summary>The stage that one of a candidate's rounds must be in, if any.</summary>
-    public RoundStage? Stage { get; init; }
+    /// <summary>The state that one of a candidate's stages must be in, if any.</summary>
+    public StageState? State { get; init; }
 
     /// <summary>Whether it lists only those who are waiting to be told a decision.</summary>
     public bool IsUntold { get; init; }
@@ -30,21 +30,21 @@ public sealed record CandidateQuery
     /// <summary>The one-based page number. A number that's too high selects the last page.</summary>
     public int Page { get; init; } = 1;
 
-    /// <summary>Whether it lists comparable rounds, instead of everyone.</summary>
+    /// <summary>Whether it lists comparable stages, instead of everyone.</summary>
     public bool IsRanking => Test is not null || Set is not null;
 
-    internal bool MatchesStage(CandidateRound round) =>
-        (Stage is null || IsInStage(round, Stage.Value)) && (!IsUntold || round.IsUntold);
+    internal bool MatchesState(HiringStage stage) =>
+        (State is null || IsInState(stage, State.Value)) && (!IsUntold || stage.IsUntold);
 
     /// <summary>Most interviewees passed a test, which doesn't make them decided in a ranking of interviews.</summary>
-    internal bool IsInStage(CandidateRound round, RoundStage stage) =>
-        round.Stage == stage && !(Set is not null && round is TestRound { Decision: Decision.Advance });
+    internal bool IsInState(HiringStage stage, StageState state) =>
+        stage.State == state && !(Set is not null && stage is TestStage { Decision: Decision.Advance });
 
     /// <summary>Compares in memory, because SQLite folds case only for English letters.</summary>
-    internal bool MatchesSearch(CandidateRound round)
+    internal bool MatchesSearch(HiringStage stage)
     {
         const CompareOptions Options = CompareOptions.IgnoreCase | CompareOptions.IgnoreNonSpace;
-        var text = $"{round.Name} {round.Email}";
+        var text = $"{stage.Name} {stage.Email}";
         return Search.Split(' ', StringSplitOptions.RemoveEmptyEntries)
             .All(word => CultureInfo.InvariantCulture.CompareInfo.IndexOf(text, word, Options) >= 0);
     }
@@ -53,24 +53,24 @@ public sealed record CandidateQuery
 /// <summary>The sort order of a team's candidates.</summary>
 public enum CandidateOrder
 {
-    /// <summary>Best first in a ranking. Otherwise by stage, and then newest first.</summary>
+    /// <summary>Best first in a ranking. Otherwise by state, and then newest first.</summary>
     Default,
 
     /// <summary>By name.</summary>
     Name,
 
-    /// <summary>By stage.</summary>
-    Stage,
+    /// <summary>By state.</summary>
+    State,
 
     /// <summary>By the share of a test's points.</summary>
     Test,
 
-    /// <summary>By a test's stage and decision.</summary>
+    /// <summary>By a test's state and decision.</summary>
     TestDecision,
 
     /// <summary>By an interview's average recommendation, and then by its share of the points.</summary>
     Interview,
 
-    /// <summary>By an interview's stage and decision.</summary>
+    /// <summary>By an interview's state and decision.</summary>
     InterviewDecision,
 }

@@ -3,42 +3,42 @@ using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Updates;
 
-namespace Interview.Data.Teams.Rounds;
+namespace Interview.Data.Teams.People.Table;
 
 /// <summary>Ranks a set's interviews. An edit that would give a test a separate ranking gives them one, too.</summary>
 /// <remarks>No one re-scores interviews or confirms a new key for them, so other edits get a note.</remarks>
 internal sealed class InterviewRanker(TeamContext work, QuestionSnapshots snapshots, CancellationToken cancel)
 {
     /// <summary>Lists the newest ranking first, and each with its best recommendation first.</summary>
-    public async Task<List<CandidateRound>> Rank(IEnumerable<InterviewRound> rounds)
+    public async Task<List<HiringStage>> Rank(IEnumerable<InterviewStage> stages)
     {
         // Everyone's own answers differ, so talks about a test are one ranking, whatever was edited.
-        var byKind = rounds.ToLookup(round => round.Interview.IsAboutTest);
-        var marked = new List<InterviewRound>();
+        var byKind = stages.ToLookup(stage => stage.Interview.IsAboutTest);
+        var marked = new List<InterviewStage>();
         var rankings = new List<Ranking>();
-        var versions = byKind[false].GroupBy(round => round.Interview.Version);
+        var versions = byKind[false].GroupBy(stage => stage.Interview.Version);
         foreach (var version in versions.OrderByDescending(group => group.Key))
         {
             var interview = version.First().Interview;
             var (ranking, effect) = await FindRanking(interview, rankings);
             if (ranking is null)
             {
-                ranking = new Ranking(interview, marked.Min(round => (DateTimeOffset?)round.Interview.At));
+                ranking = new Ranking(interview, marked.Min(stage => (DateTimeOffset?)stage.Interview.At));
                 rankings.Add(ranking);
             }
 
             var isEdited = effect != EditEffect.None;
             marked.AddRange(version.Select(
-                round => round with { QuestionsChangedAt = ranking.ChangedAt, HasEarlierWording = isEdited }));
+                stage => stage with { QuestionsChangedAt = ranking.ChangedAt, HasEarlierWording = isEdited }));
         }
 
         return
         [
             .. byKind[true].Concat(marked)
-                .OrderByDescending(round => round.Interview.IsAboutTest)
-                .ThenByDescending(round => round.QuestionsChangedAt ?? DateTimeOffset.MaxValue)
-                .ThenByDescending(round => round.Interview.AverageRecommendation)
-                .ThenByDescending(round => round.Interview.Share),
+                .OrderByDescending(stage => stage.Interview.IsAboutTest)
+                .ThenByDescending(stage => stage.QuestionsChangedAt ?? DateTimeOffset.MaxValue)
+                .ThenByDescending(stage => stage.Interview.AverageRecommendation)
+                .ThenByDescending(stage => stage.Interview.Share),
         ];
     }
 

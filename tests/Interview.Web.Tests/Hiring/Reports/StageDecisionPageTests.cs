@@ -3,8 +3,8 @@ using Bunit;
 using Bunit.Rendering;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Interviews;
+using Interview.Data.Teams.People.Table;
 using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Rounds;
 using Interview.Questions.Kinds.Open;
 using Interview.Web.Hiring.People.Table;
 using Interview.Web.Shared.Mud;
@@ -15,7 +15,7 @@ namespace Interview.Web.Tests.Hiring.Reports;
 
 /// <summary>A person has taken two tests, and was interviewed by two members after the second.</summary>
 [Collection(nameof(SharedSmallApps))]
-public sealed class RoundDecisionPageTests(TeamApp app) : IAsyncLifetime
+public sealed class StageDecisionPageTests(TeamApp app) : IAsyncLifetime
 {
     private const string Choice = "replication/overlap";
     private const string Labels = ".round-decision strong";
@@ -53,7 +53,7 @@ public sealed class RoundDecisionPageTests(TeamApp app) : IAsyncLifetime
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
     [Fact]
-    public async Task Each_round_has_its_own_decision()
+    public async Task Each_stage_has_its_own_decision()
     {
         await Decide(MainTest, Decision.Advance);
         Assert.Equal(["To decide", "Advance", "To decide"], Texts(await _team.Browser.Page(_page), Labels));

@@ -1,7 +1,7 @@
 using Interview.Data.Teams.Lines;
 using Interview.Data.Teams.Reports;
 
-namespace Interview.Data.Teams.Rounds;
+namespace Interview.Data.Teams.People.Table;
 
 /// <summary>The parts of a test's ranking, from top to bottom.</summary>
 public enum RankingGroup
@@ -29,8 +29,8 @@ public enum RankingGroup
 public static class RankingGroups
 {
     /// <summary>Returns the group of a test's result or invitation.</summary>
-    public static RankingGroup Of(CandidateRound round) =>
-        round is TestRound test ? Of(test.Result) : RankingGroup.Invited;
+    public static RankingGroup Of(HiringStage stage) =>
+        stage is TestStage test ? Of(test.Result) : RankingGroup.Invited;
 
     /// <summary>Returns a result's group.</summary>
     public static RankingGroup Of(RankedCandidate result) => result switch

@@ -2,7 +2,7 @@ using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Reports;
 
-namespace Interview.Data.Teams.Rounds;
+namespace Interview.Data.Teams.People.Table;
 
 /// <summary>A page of a team's candidates. Its counts cover all pages.</summary>
 /// <param name="Page">The one-based page number.</param>
@@ -13,11 +13,11 @@ public sealed record CandidateList(
     /// <summary>The number of rows on all pages.</summary>
     public int ListedCount => AllRows.Count;
 
-    /// <summary>The number of candidates who match the search, in any stage.</summary>
+    /// <summary>The number of candidates who match the search, in any state.</summary>
     public required int Total { get; init; }
 
-    /// <summary>How many of those have a round in each stage.</summary>
-    public required IReadOnlyDictionary<RoundStage, int> StageCounts { get; init; }
+    /// <summary>How many of those have a stage in each state.</summary>
+    public required IReadOnlyDictionary<StageState, int> StateCounts { get; init; }
 
     /// <summary>The sizes of the groups around the passing score. It's empty if the rows aren't grouped.</summary>
     public required IReadOnlyDictionary<RankingGroup, int> GroupCounts { get; init; }
@@ -26,12 +26,12 @@ public sealed record CandidateList(
     public required bool HasSeveralRankings { get; init; }
 
     /// <summary>Everything that the member could rank, newest tests first.</summary>
-    public required IReadOnlyList<RoundSource> Sources { get; init; }
+    public required IReadOnlyList<StageSource> Sources { get; init; }
 
     /// <summary>How many of those who match the search are waiting to be told a decision.</summary>
     public required int UntoldCount { get; init; }
 
-    /// <summary>What the candidates on this page were told, by round. Hidden decisions have no entry.</summary>
+    /// <summary>What the candidates on this page were told, by stage. Hidden decisions have no entry.</summary>
     public required IReadOnlyDictionary<Guid, DecisionStatus> Statuses { get; init; }
 
     /// <summary>The number of answers that the member has to grade, for each listed test that has any.</summary>
@@ -45,16 +45,16 @@ public sealed record CandidateList(
 }
 
 /// <summary>A person with their tests and interviews.</summary>
-/// <param name="Main">The round that put them in this place of the list.</param>
-/// <param name="Rounds">All rounds that the member may connect with it, oldest first.</param>
-public sealed record ListedCandidate(CandidateRound Main, IReadOnlyList<CandidateRound> Rounds)
+/// <param name="Main">The stage that put them in this place of the list.</param>
+/// <param name="Stages">All stages that the member may connect with it, oldest first.</param>
+public sealed record ListedCandidate(HiringStage Main, IReadOnlyList<HiringStage> Stages)
 {
-    /// <summary>The round that selecting the row stands for, or null if that isn't clear.</summary>
-    public CandidateRound? Selectable { get; init; }
+    /// <summary>The stage that selecting the row stands for, or null if that isn't clear.</summary>
+    public HiringStage? Selectable { get; init; }
 
     /// <summary>The first address that the member can see, if any.</summary>
     public string? Email =>
-        Rounds.Prepend(Main).Select(round => round.Email).FirstOrDefault(email => !string.IsNullOrEmpty(email));
+        Stages.Prepend(Main).Select(stage => stage.Email).FirstOrDefault(email => !string.IsNullOrEmpty(email));
 
     /// <summary>The invitations of the unfinished and reopened tests, if the member can invite.</summary>
     public IReadOnlyList<Candidate> Invitations { get; init; } = [];
@@ -69,10 +69,10 @@ public sealed record ListedCandidate(CandidateRound Main, IReadOnlyList<Candidat
     public bool MayBeDuplicate { get; init; }
 
     /// <summary>Lists their tests, oldest first, or only the one that the query ranks.</summary>
-    public IEnumerable<CandidateRound> ListTests(CandidateQuery query) =>
-        query.Test is null ? Rounds.Where(round => round.Source.IsTest) : [Main];
+    public IEnumerable<HiringStage> ListTests(CandidateQuery query) =>
+        query.Test is null ? Stages.Where(stage => stage.Source.IsTest) : [Main];
 
     /// <summary>Lists their interviews, oldest first, or only the one that the query ranks.</summary>
-    public IEnumerable<CandidateRound> ListInterviews(CandidateQuery query) =>
-        query.Set is null ? Rounds.Where(round => !round.Source.IsTest) : [Main];
+    public IEnumerable<HiringStage> ListInterviews(CandidateQuery query) =>
+        query.Set is null ? Stages.Where(stage => !stage.Source.IsTest) : [Main];
 }

@@ -1,6 +1,6 @@
 using Interview.Practice.Scoring;
 
-namespace Interview.Data.Teams.Rounds;
+namespace Interview.Data.Teams.People.Table;
 
 /// <summary>Sorts the rows of the candidates table. Rows that tie keep their default order.</summary>
 internal static class CandidateSorter
@@ -9,7 +9,7 @@ internal static class CandidateSorter
     {
         var sorted = query switch
         {
-            { IsRanking: false } => rows.OrderBy(row => row.Main.Stage).ThenByDescending(row => row.Main.Id),
+            { IsRanking: false } => rows.OrderBy(row => row.Main.State).ThenByDescending(row => row.Main.Id),
             { Test: not null } => rows.OrderBy(row => RankingGroups.Of(row.Main)),
             _ => rows,
         };
@@ -18,7 +18,7 @@ internal static class CandidateSorter
             CandidateOrder.Name when query.IsDescending =>
                 sorted.OrderByDescending(row => row.Main.Name, StringComparer.InvariantCulture),
             CandidateOrder.Name => sorted.OrderBy(row => row.Main.Name, StringComparer.InvariantCulture),
-            CandidateOrder.Stage => sorted.OrderBy(row => row.Main.Stage),
+            CandidateOrder.State => sorted.OrderBy(row => row.Main.State),
             CandidateOrder.Test => SortByColumn(sorted, query, row => row.ListTests(query), GetResult),
             CandidateOrder.TestDecision => SortByColumn(sorted, query, row => row.ListTests(query), GetDecision),
             CandidateOrder.Interview => SortByColumn(sorted, query, row => row.ListInterviews(query), GetResult),
@@ -28,15 +28,15 @@ internal static class CandidateSorter
         };
     }
 
-    /// <summary>Of a person's rounds in the column, the newest one that has a value counts.</summary>
+    /// <summary>Of a person's stages in the column, the newest one that has a value counts.</summary>
     private static IEnumerable<ListedCandidate> SortByColumn(
         IEnumerable<ListedCandidate> rows,
         CandidateQuery query,
-        Func<ListedCandidate, IEnumerable<CandidateRound>> listRounds,
-        Func<CandidateRound, (double?, double?)?> getValue)
+        Func<ListedCandidate, IEnumerable<HiringStage>> listStages,
+        Func<HiringStage, (double?, double?)?> getValue)
     {
         var valuesFirst = rows
-            .Select(row => (Row: row, Value: listRounds(row).Select(getValue).LastOrDefault(key => key is not null)))
+            .Select(row => (Row: row, Value: listStages(row).Select(getValue).LastOrDefault(key => key is not null)))
             .OrderBy(entry => entry.Value is null);
         var sorted = query.IsDescending
             ? valuesFirst.ThenByDescending(entry => entry.Value)
@@ -44,14 +44,14 @@ internal static class CandidateSorter
         return sorted.Select(entry => entry.Row);
     }
 
-    private static (double?, double?)? GetResult(CandidateRound round) => round switch
+    private static (double?, double?)? GetResult(HiringStage stage) => stage switch
     {
-        TestRound { Result: { Highest: > 0 } result } =>
+        TestStage { Result: { Highest: > 0 } result } =>
             (new CandidateScore(result.Points, result.Highest).RankingShare, null),
-        InterviewRound { Interview: { Scorecards.Length: > 0 } interview } =>
+        InterviewStage { Interview: { Scorecards.Length: > 0 } interview } =>
             (interview.AverageRecommendation, interview.Share),
         _ => null,
     };
 
-    private static (double?, double?)? GetDecision(CandidateRound round) => ((int)round.Stage, (int?)round.Decision);
+    private static (double?, double?)? GetDecision(HiringStage stage) => ((int)stage.State, (int?)stage.Decision);
 }

@@ -1,11 +1,11 @@
 using Interview.Data.Teams.Reports;
 
-namespace Interview.Data.Teams.Rounds;
+namespace Interview.Data.Teams.People.Table;
 
 /// <summary>One test or interview of a candidate, as one member may see it.</summary>
 /// <param name="Record">The ID of the candidate's record.</param>
 /// <param name="Assessment">The assessment that the record belongs to.</param>
-public abstract record CandidateRound(Guid Record, Guid Assessment, RoundSource Source)
+public abstract record HiringStage(Guid Record, Guid Assessment, StageSource Source)
 {
     /// <summary>The ID that a decision names: the record's for a test, or else the interview's.</summary>
     public abstract Guid Id { get; }
@@ -17,9 +17,9 @@ public abstract record CandidateRound(Guid Record, Guid Assessment, RoundSource 
     public abstract string? Email { get; }
 
     /// <summary>What happens next. It never depends on anything that's hidden from the member.</summary>
-    public abstract RoundStage Stage { get; }
+    public abstract StageState State { get; }
 
-    /// <summary>The decision, or null if it's hidden or the round can't have one yet.</summary>
+    /// <summary>The decision, or null if it's hidden or the stage can't have one yet.</summary>
     public abstract Decision? Decision { get; }
 
     /// <summary>Whether the candidate is waiting to be told a decision that the member can see.</summary>
@@ -32,10 +32,10 @@ public abstract record CandidateRound(Guid Record, Guid Assessment, RoundSource 
     public bool IsDecidable => Decision is not null && !HasWithdrawn;
 }
 
-/// <summary>A test, or a set's interviews. Only rounds with the same source are comparable.</summary>
+/// <summary>A test, or a set's interviews. Only stages with the same source are comparable.</summary>
 /// <param name="Id">The test's ID, or the set's.</param>
 /// <param name="OpensAt">When the test opened, or null for interviews.</param>
-public sealed record RoundSource(Guid Id, string Title, DateTimeOffset? OpensAt)
+public sealed record StageSource(Guid Id, string Title, DateTimeOffset? OpensAt)
 {
     /// <summary>Whether it's a test.</summary>
     public bool IsTest => OpensAt is not null;
@@ -44,8 +44,8 @@ public sealed record RoundSource(Guid Id, string Title, DateTimeOffset? OpensAt)
     public bool IsClosed { get; init; }
 }
 
-/// <summary>Where a round stands, in the order that the team's list shows.</summary>
-public enum RoundStage
+/// <summary>Where a stage stands, in the order that the team's list shows.</summary>
+public enum StageState
 {
     /// <summary>It's finished, and has no decision.</summary>
     ToDecide,

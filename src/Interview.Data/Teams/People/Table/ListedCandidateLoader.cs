@@ -2,29 +2,29 @@ using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.People;
 using Microsoft.EntityFrameworkCore;
 
-namespace Interview.Data.Teams.Rounds;
+namespace Interview.Data.Teams.People.Table;
 
-/// <summary>Puts each person's rounds together.</summary>
-internal sealed class ListedCandidateLoader(TeamContext work, RoundReader reader, CancellationToken cancel)
+/// <summary>Puts each person's stages together.</summary>
+internal sealed class ListedCandidateLoader(TeamContext work, StageReader reader, CancellationToken cancel)
 {
-    /// <summary>Groups rounds by person. A test that the member grades blind stays by itself.</summary>
+    /// <summary>Groups stages by person. A test that the member grades blind stays by itself.</summary>
     /// <param name="firstRecords">From <see cref="CandidateIdentity.MapToFirstRecords"/>.</param>
-    public static List<CandidateRound[]> GroupByPerson(
-        IEnumerable<CandidateRound> rounds, Dictionary<Guid, Guid> firstRecords)
+    public static List<HiringStage[]> GroupByPerson(
+        IEnumerable<HiringStage> stages, Dictionary<Guid, Guid> firstRecords)
     {
-        return [.. rounds.OrderBy(round => round.Id).GroupBy(GetKey, (_, person) => person.ToArray())];
+        return [.. stages.OrderBy(stage => stage.Id).GroupBy(GetKey, (_, person) => person.ToArray())];
 
-        (Guid Record, bool IsAnonymous) GetKey(CandidateRound round) => round is TestRound { IsAnonymous: true }
-            ? (round.Record, true)
-            : (firstRecords.GetValueOrDefault(round.Record, round.Record), false);
+        (Guid Record, bool IsAnonymous) GetKey(HiringStage stage) => stage is TestStage { IsAnonymous: true }
+            ? (stage.Record, true)
+            : (firstRecords.GetValueOrDefault(stage.Record, stage.Record), false);
     }
 
-    /// <summary>Loads the other rounds of the people in a ranking. Most have none, so it asks only for some.</summary>
+    /// <summary>Loads the other stages of the people in a ranking. Most have none, so it asks only for some.</summary>
     /// <param name="firstRecords">From <see cref="CandidateIdentity.MapToFirstRecords"/>.</param>
-    public async Task<List<CandidateRound>> ListOtherRounds(
-        List<CandidateRound> ranked, Dictionary<Guid, Guid> firstRecords)
+    public async Task<List<HiringStage>> ListOtherStages(
+        List<HiringStage> ranked, Dictionary<Guid, Guid> firstRecords)
     {
-        var people = ranked.Select(round => firstRecords.GetValueOrDefault(round.Record, round.Record)).ToHashSet();
+        var people = ranked.Select(stage => firstRecords.GetValueOrDefault(stage.Record, stage.Record)).ToHashSet();
         var interviewed = await work.QueryInterviews().Select(row => row.CandidateId).ToListAsync(cancel);
         var records = firstRecords.Keys.Union(interviewed)
             .Where(record => people.Contains(firstRecords.GetValueOrDefault(record, record)))
@@ -34,20 +34,20 @@ internal sealed class ListedCandidateLoader(TeamContext work, RoundReader reader
             return [];
         }
 
-        var rounds = await reader.ListForRecords(records);
-        return [.. rounds.ExceptBy(ranked.Select(round => round.Id), round => round.Id)];
+        var stages = await reader.ListForRecords(records);
+        return [.. stages.ExceptBy(ranked.Select(stage => stage.Id), stage => stage.Id)];
     }
 
-    /// <summary>Loads the other rounds and the invitations of the people on one page.</summary>
+    /// <summary>Loads the other stages and the invitations of the people on one page.</summary>
     public async Task<List<ListedCandidate>> Load(List<ListedCandidate> page)
     {
         var ids = await CandidateIdentity.ListRecords(work, page.ConvertAll(row => row.Main.Record));
         var records = work.Db.Candidates.Where(row => ids.Contains(row.Id));
-        var rounds = TestRound.LeaveToInterviews(
-            [.. page.Select(row => row.Main).UnionBy(await reader.ListForRecords(ids), round => round.Id)]);
-        var people = GroupByPerson(rounds, await CandidateIdentity.MapToFirstRecords(work, records));
+        var stages = TestStage.LeaveToInterviews(
+            [.. page.Select(row => row.Main).UnionBy(await reader.ListForRecords(ids), stage => stage.Id)]);
+        var people = GroupByPerson(stages, await CandidateIdentity.MapToFirstRecords(work, records));
         var listed = page.ConvertAll(row =>
-            row with { Rounds = people.Single(person => person.Any(round => round.Id == row.Main.Id)) });
+            row with { Stages = people.Single(person => person.Any(stage => stage.Id == row.Main.Id)) });
         if (!work.Role.Allows(TeamRight.Curate))
         {
             return listed;
@@ -70,15 +70,15 @@ internal sealed class ListedCandidateLoader(TeamContext work, RoundReader reader
         return people.ConvertAll(person => person with
         {
             MayBeDuplicate = person.HasUnprovenEmail && records.Exists(record =>
-                record.HasEmail(person.Main.Email) && person.Rounds.All(round => round.Record != record.Id)),
+                record.HasEmail(person.Main.Email) && person.Stages.All(stage => stage.Record != record.Id)),
         });
     }
 
     private ListedCandidate AddInvitations(ListedCandidate person, Dictionary<Guid, InvitationRecord> invitations)
     {
-        var open = person.Rounds.Where(round =>
-            round is InvitedRound or TestRound { Result.ReopenedMinutes: not null, IsDecidable: true });
-        var records = Find(person.Rounds).ToList();
+        var open = person.Stages.Where(stage =>
+            stage is InvitedStage or TestStage { Result.ReopenedMinutes: not null, IsDecidable: true });
+        var records = Find(person.Stages).ToList();
         return person with
         {
             Invitations = [.. Find(open).Select(invitation => invitation.ToCandidate(work.Now))],
@@ -86,7 +86,7 @@ internal sealed class ListedCandidateLoader(TeamContext work, RoundReader reader
             HasUnprovenEmail = records.Count > 0 && records.TrueForAll(record => record.Row.HasUnprovenEmail),
         };
 
-        IEnumerable<InvitationRecord> Find(IEnumerable<CandidateRound> rounds) =>
-            rounds.Select(round => invitations.GetValueOrDefault(round.Record)).OfType<InvitationRecord>();
+        IEnumerable<InvitationRecord> Find(IEnumerable<HiringStage> stages) =>
+            stages.Select(stage => invitations.GetValueOrDefault(stage.Record)).OfType<InvitationRecord>();
     }
 }

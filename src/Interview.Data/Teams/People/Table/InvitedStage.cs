@@ -1,13 +1,13 @@
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Reports;
 
-namespace Interview.Data.Teams.Rounds;
+namespace Interview.Data.Teams.People.Table;
 
 /// <summary>An invitation without a result, or a colleague's. Only members who can invite see it.</summary>
 /// <param name="StoredName">The name, or null if the candidate deleted their data.</param>
-public sealed record InvitedRound(
-    Guid Record, RoundSource Source, int Number, string? StoredName, string? Email, InvitationStatus Status)
-    : CandidateRound(Record, Source.Id, Source)
+public sealed record InvitedStage(
+    Guid Record, StageSource Source, int Number, string? StoredName, string? Email, InvitationStatus Status)
+    : HiringStage(Record, Source.Id, Source)
 {
     /// <summary>Whether a colleague is trying out the questions.</summary>
     public bool IsColleague { get; init; }
@@ -22,10 +22,10 @@ public sealed record InvitedRound(
     public override string? Email { get; } = Email;
 
     /// <inheritdoc/>
-    public override RoundStage Stage =>
+    public override StageState State =>
         Status is InvitationStatus.Invited or InvitationStatus.Undelivered or InvitationStatus.Started
-            ? RoundStage.Waiting
-            : RoundStage.Closed;
+            ? StageState.Waiting
+            : StageState.Closed;
 
     /// <inheritdoc/>
     public override Decision? Decision => null;

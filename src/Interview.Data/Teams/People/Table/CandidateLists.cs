@@ -6,7 +6,7 @@ using Interview.Data.Teams.People;
 using Interview.Data.Teams.Reports;
 using Microsoft.EntityFrameworkCore;
 
-namespace Interview.Data.Teams.Rounds;
+namespace Interview.Data.Teams.People.Table;
 
 /// <summary>Lists a team's candidates with their tests and interviews.</summary>
 /// <remarks>Rounds are redacted first, so that no filter, count, or order can depend on a hidden value.</remarks>
@@ -19,26 +19,26 @@ public sealed class CandidateLists(
         authorizer.Read(user, teamId, TeamRight.Read, async work =>
         {
             var reader = await CreateReader(work, cancel);
-            var rounds = await ListRounds(work, reader, query, cancel);
-            return rounds is null ? null : await BuildPage(work, reader, query, rounds, cancel);
+            var stages = await ListStages(work, reader, query, cancel);
+            return stages is null ? null : await BuildPage(work, reader, query, stages, cancel);
         }, cancel);
 
-    /// <summary>Lists those of the given rounds that the member can see, or returns null if there's none.</summary>
-    public Task<IReadOnlyList<CandidateRound>?> FindRounds(
-        Guid user, Guid teamId, IReadOnlyCollection<Guid> roundIds, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<CandidateRound>?>(user, teamId, TeamRight.Read, async work =>
+    /// <summary>Lists those of the given stages that the member can see, or returns null if there's none.</summary>
+    public Task<IReadOnlyList<HiringStage>?> FindStages(
+        Guid user, Guid teamId, IReadOnlyCollection<Guid> stageIds, CancellationToken cancel = default) =>
+        authorizer.Read<IReadOnlyList<HiringStage>?>(user, teamId, TeamRight.Read, async work =>
         {
-            var interviewed = await work.QueryInterviews().Where(row => roundIds.Contains(row.Id))
+            var interviewed = await work.QueryInterviews().Where(row => stageIds.Contains(row.Id))
                 .Select(row => row.CandidateId)
                 .ToListAsync(cancel);
             var reader = await CreateReader(work, cancel);
-            var rounds = await reader.ListForRecords([.. roundIds, .. interviewed]);
-            rounds.RemoveAll(round => !roundIds.Contains(round.Id));
-            return rounds.Count == 0 ? null : rounds;
+            var stages = await reader.ListForRecords([.. stageIds, .. interviewed]);
+            stages.RemoveAll(stage => !stageIds.Contains(stage.Id));
+            return stages.Count == 0 ? null : stages;
         }, cancel);
 
-    private async Task<List<CandidateRound>?> ListRounds(
-        TeamContext work, RoundReader reader, CandidateQuery query, CancellationToken cancel)
+    private async Task<List<HiringStage>?> ListStages(
+        TeamContext work, StageReader reader, CandidateQuery query, CancellationToken cancel)
     {
         if (query.Test is { } test)
         {
@@ -57,33 +57,33 @@ public sealed class CandidateLists(
 
     private async Task<CandidateList> BuildPage(
         TeamContext work,
-        RoundReader reader,
+        StageReader reader,
         CandidateQuery query,
-        List<CandidateRound> rounds,
+        List<HiringStage> stages,
         CancellationToken cancel)
     {
         var statuses = new DecisionStatusReader(work, written, cancel);
         var loader = new ListedCandidateLoader(work, reader, cancel);
-        var selection = await Select(work, query, rounds, loader, statuses);
+        var selection = await Select(work, query, stages, loader, statuses);
         var hasSingleGrader = await Graders.HasSingleGrader(work);
         var overview = query.Test is { } test
             ? (await reader.LoadScoreboard(test)).Overview with { HasSingleGrader = hasSingleGrader }
             : null;
         var isGrouped = overview?.Scale.Line is not null && query.Order == CandidateOrder.Default;
-        var undelivered = rounds.Where(round => round is InvitedRound { Status: InvitationStatus.Undelivered });
+        var undelivered = stages.Where(stage => stage is InvitedStage { Status: InvitationStatus.Undelivered });
         var rows = await loader.Load(selection.ListPage());
-        var decidable = rows.SelectMany(row => row.Rounds).Where(round => round.IsDecidable).Select(round => round.Id);
+        var decidable = rows.SelectMany(row => row.Stages).Where(stage => stage.IsDecidable).Select(stage => stage.Id);
         return new CandidateList(rows, selection.Page, selection.Rows)
         {
             Total = selection.Total,
-            StageCounts = selection.CountStages(),
+            StateCounts = selection.CountStates(),
             GroupCounts = isGrouped ? selection.CountGroups() : [],
-            HasSeveralRankings = query.Set is not null && HasSeveralRankings([.. rounds.OfType<InterviewRound>()]),
+            HasSeveralRankings = query.Set is not null && HasSeveralRankings([.. stages.OfType<InterviewStage>()]),
             Sources = await reader.ListSources(),
             UntoldCount = selection.UntoldCount,
             Statuses = (await statuses.List([.. decidable])).ToDictionary(status => status.Id),
-            UngradedAnswers = await CountUngradedAnswers(work, reader, rounds, hasSingleGrader),
-            Undelivered = [.. undelivered.Select(round => round.Email!)],
+            UngradedAnswers = await CountUngradedAnswers(work, reader, stages, hasSingleGrader),
+            Undelivered = [.. undelivered.Select(stage => stage.Email!)],
             Overview = overview,
         };
     }
@@ -91,35 +91,35 @@ public sealed class CandidateLists(
     private static async Task<CandidateSelection> Select(
         TeamContext work,
         CandidateQuery query,
-        List<CandidateRound> rounds,
+        List<HiringStage> stages,
         ListedCandidateLoader loader,
         DecisionStatusReader statuses)
     {
         var untold = (await statuses.ListWaiting()).Select(status => status.Id).ToHashSet();
         var firstRecords = await CandidateIdentity.MapToFirstRecords(work, CandidateIdentity.QueryConnected(work));
-        var others = query.IsRanking ? await loader.ListOtherRounds(rounds, firstRecords) : [];
-        var marked = TestRound.LeaveToInterviews([.. rounds.Concat(others).Select(MarkUntold)]);
+        var others = query.IsRanking ? await loader.ListOtherStages(stages, firstRecords) : [];
+        var marked = TestStage.LeaveToInterviews([.. stages.Concat(others).Select(MarkUntold)]);
         var people = ListedCandidateLoader.GroupByPerson(marked, firstRecords);
         if (others.Count > 0)
         {
             // A test that the member grades blind stands apart from its person, and so may be in no row.
-            var ranked = rounds.Select(round => round.Id).ToHashSet();
-            people.RemoveAll(person => !Array.Exists(person, round => ranked.Contains(round.Id)));
+            var ranked = stages.Select(stage => stage.Id).ToHashSet();
+            people.RemoveAll(person => !Array.Exists(person, stage => ranked.Contains(stage.Id)));
         }
 
-        return new CandidateSelection(query, people, marked[..rounds.Count]);
+        return new CandidateSelection(query, people, marked[..stages.Count]);
 
-        CandidateRound MarkUntold(CandidateRound round) =>
-            round.IsDecidable && untold.Contains(round.Id) ? round with { IsUntold = true } : round;
+        HiringStage MarkUntold(HiringStage stage) =>
+            stage.IsDecidable && untold.Contains(stage.Id) ? stage with { IsUntold = true } : stage;
     }
 
     private static async Task<Dictionary<Guid, int>> CountUngradedAnswers(
-        TeamContext work, RoundReader reader, List<CandidateRound> rounds, bool hasSingleGrader)
+        TeamContext work, StageReader reader, List<HiringStage> stages, bool hasSingleGrader)
     {
         var gradesAlone = hasSingleGrader && work.Role.Allows(TeamRight.Review);
-        var tests = rounds.OfType<TestRound>()
-            .Where(round => round.Result.IsForReader || (gradesAlone && round.Result.ReviewsMissing > 0))
-            .Select(round => round.Assessment);
+        var tests = stages.OfType<TestStage>()
+            .Where(stage => stage.Result.IsForReader || (gradesAlone && stage.Result.ReviewsMissing > 0))
+            .Select(stage => stage.Assessment);
         var counts = new Dictionary<Guid, int>();
         foreach (var test in tests.Distinct())
         {
@@ -132,10 +132,10 @@ public sealed class CandidateLists(
         return counts;
     }
 
-    private async Task<RoundReader> CreateReader(TeamContext work, CancellationToken cancel) =>
+    private async Task<StageReader> CreateReader(TeamContext work, CancellationToken cancel) =>
         new(work, await work.QueryAssessments().ToListAsync(cancel), reports, written, cancel);
 
-    private static bool HasSeveralRankings(List<InterviewRound> interviews) =>
-        interviews.Exists(round => round.QuestionsChangedAt is not null)
-        || interviews.DistinctBy(round => round.Interview.IsAboutTest).Count() > 1;
+    private static bool HasSeveralRankings(List<InterviewStage> interviews) =>
+        interviews.Exists(stage => stage.QuestionsChangedAt is not null)
+        || interviews.DistinctBy(stage => stage.Interview.IsAboutTest).Count() > 1;
 }

@@ -1,8 +1,8 @@
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Lines;
+using Interview.Data.Teams.People.Table;
 using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Rounds;
 using Interview.Playback.Formatting;
 using Interview.Web.Hiring.Interviewing;
 using Interview.Web.Hiring.PassingScores;
@@ -12,18 +12,18 @@ using Interview.Web.Shared.Controls;
 namespace Interview.Web.Hiring.People.Table;
 
 /// <summary>The text in the candidates table.</summary>
-internal static class RoundText
+internal static class StageText
 {
-    /// <summary>Returns the heading of a round's part of its ranking.</summary>
-    public static string GetGroup(CandidateRound round) => round switch
+    /// <summary>Returns the heading of a stage's part of its ranking.</summary>
+    public static string GetGroup(HiringStage stage) => stage switch
     {
-        InterviewRound { Interview.IsAboutTest: true } => "About their test",
-        InterviewRound { QuestionsChangedAt: { } at } => $"Before the questions changed, {TimeText.FormatDateTime(at)}",
-        InterviewRound => "Latest questions",
-        _ => GetLabel(RankingGroups.Of(round)),
+        InterviewStage { Interview.IsAboutTest: true } => "About their test",
+        InterviewStage { QuestionsChangedAt: { } at } => $"Before the questions changed, {TimeText.FormatDateTime(at)}",
+        InterviewStage => "Latest questions",
+        _ => GetLabel(RankingGroups.Of(stage)),
     };
 
-    public static string? DescribeQuestions(InterviewRound round) => round switch
+    public static string? DescribeQuestions(InterviewStage stage) => stage switch
     {
         { QuestionsChangedAt: not null } => "Got different questions",
         { HasEarlierWording: true } => "Questions edited since, so this may not compare",
@@ -40,20 +40,20 @@ internal static class RoundText
         _ => "No score",
     };
 
-    public static string DescribeStage(CandidateRound round) => round switch
+    public static string DescribeState(HiringStage stage) => stage switch
     {
         { HasWithdrawn: true } => "Withdrew",
         { Decision: Decision.Advance } => "Advanced",
         { Decision: Decision.Decline } => "Declined",
-        { Stage: RoundStage.ToDecide } => "To decide",
-        TestRound { IsLeftToInterview: true } => "See the interview",
-        TestRound { Result.IsForReader: true } => "Needs your grades",
-        TestRound { Result.NeedsScorecard: true } => "Hidden until you submit your scorecard",
-        TestRound { Result.ReopenedMinutes: not null } => "Reopened",
-        TestRound { Result.ReviewsMissing: 0 } => "Being judged",
-        TestRound { Result: { NeedsReview: false, ReviewsMissing: 1 } } => "Needs another grade",
-        TestRound => "Needs grading",
-        InterviewRound { Interview.IsFinished: true } => DecisionLabels.Hidden,
+        { State: StageState.ToDecide } => "To decide",
+        TestStage { IsLeftToInterview: true } => "See the interview",
+        TestStage { Result.IsForReader: true } => "Needs your grades",
+        TestStage { Result.NeedsScorecard: true } => "Hidden until you submit your scorecard",
+        TestStage { Result.ReopenedMinutes: not null } => "Reopened",
+        TestStage { Result.ReviewsMissing: 0 } => "Being judged",
+        TestStage { Result: { NeedsReview: false, ReviewsMissing: 1 } } => "Needs another grade",
+        TestStage => "Needs grading",
+        InterviewStage { Interview.IsFinished: true } => DecisionLabels.Hidden,
         _ => "",
     };
 

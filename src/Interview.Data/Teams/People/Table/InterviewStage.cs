@@ -1,11 +1,11 @@
 using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Reports;
 
-namespace Interview.Data.Teams.Rounds;
+namespace Interview.Data.Teams.People.Table;
 
 /// <summary>A live interview that wasn't canceled.</summary>
-public sealed record InterviewRound(RoundSource Source, LiveInterview Interview)
-    : CandidateRound(Interview.Candidate.Id, Interview.Candidate.Assessment, Source)
+public sealed record InterviewStage(StageSource Source, LiveInterview Interview)
+    : HiringStage(Interview.Candidate.Id, Interview.Candidate.Assessment, Source)
 {
     /// <summary>If later interviews of the set ask different questions, when the first of those was held.</summary>
     public DateTimeOffset? QuestionsChangedAt { get; init; }
@@ -23,17 +23,17 @@ public sealed record InterviewRound(RoundSource Source, LiveInterview Interview)
     public override string? Email => Interview.Candidate.Email;
 
     /// <inheritdoc/>
-    public override RoundStage Stage => Interview switch
+    public override StageState State => Interview switch
     {
-        { Candidate.HasWithdrawn: true } => RoundStage.Closed,
-        { Decision: Reports.Decision.Advance or Reports.Decision.Decline } => RoundStage.Decided,
-        { IsFinished: false } => RoundStage.Waiting,
-        { Decision: null } => RoundStage.Closed,
-        _ => RoundStage.ToDecide,
+        { Candidate.HasWithdrawn: true } => StageState.Closed,
+        { Decision: Reports.Decision.Advance or Reports.Decision.Decline } => StageState.Decided,
+        { IsFinished: false } => StageState.Waiting,
+        { Decision: null } => StageState.Closed,
+        _ => StageState.ToDecide,
     };
 
     /// <inheritdoc/>
-    public override Decision? Decision => Stage == RoundStage.Waiting ? null : Interview.Decision;
+    public override Decision? Decision => State == StageState.Waiting ? null : Interview.Decision;
 
     /// <inheritdoc/>
     public override bool HasWithdrawn => Interview.Candidate.HasWithdrawn;

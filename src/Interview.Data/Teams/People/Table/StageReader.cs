@@ -5,10 +5,10 @@ using Interview.Data.Teams.Marking;
 using Interview.Data.Teams.Reports;
 using Microsoft.EntityFrameworkCore;
 
-namespace Interview.Data.Teams.Rounds;
+namespace Interview.Data.Teams.People.Table;
 
-/// <summary>Loads the rounds that one member may see, during one request.</summary>
-internal sealed class RoundReader(
+/// <summary>Loads the stages that one member may see, during one request.</summary>
+internal sealed class StageReader(
     TeamContext work,
     List<AssessmentRow> tests,
     AssessmentReports reports,
@@ -17,17 +17,17 @@ internal sealed class RoundReader(
 {
     private readonly Dictionary<Guid, Scoreboard> _boards = [];
 
-    private readonly Dictionary<Guid, RoundSource> _tests = tests.ToDictionary(test => test.Id, test =>
-        new RoundSource(test.Id, test.Terms.Title, test.Terms.OpensAt) { IsClosed = test.Terms.ClosesAt <= work.Now });
+    private readonly Dictionary<Guid, StageSource> _tests = tests.ToDictionary(test => test.Id, test =>
+        new StageSource(test.Id, test.Terms.Title, test.Terms.OpensAt) { IsClosed = test.Terms.ClosesAt <= work.Now });
 
     public IEnumerable<Guid> TestIds => _tests.Keys;
 
-    public async Task<List<RoundSource>> ListSources()
+    public async Task<List<StageSource>> ListSources()
     {
         var interviews = work.QueryInterviews().Where(row => row.CanceledAt == null);
         var sets = await work.QuerySets().Where(set => interviews.Any(row => row.SetId == set.Id))
             .OrderByDescending(set => set.Id)
-            .Select(set => new RoundSource(set.Id, set.Title, null))
+            .Select(set => new StageSource(set.Id, set.Title, null))
             .ToListAsync(cancel);
         return [.. _tests.Values.OrderByDescending(test => test.Id), .. sets];
     }
@@ -44,51 +44,51 @@ internal sealed class RoundReader(
     }
 
     /// <summary>Lists a test's results, best first, and then its other invitations.</summary>
-    public async Task<List<CandidateRound>> ListForTest(Guid test) =>
+    public async Task<List<HiringStage>> ListForTest(Guid test) =>
         [.. await ListResults(test), .. await ListInvited(work.Db.Candidates.Where(row => row.AssessmentId == test))];
 
-    /// <summary>Lists the rounds of everyone but colleagues and those who withdrew.</summary>
-    public async Task<List<CandidateRound>> ListForTeam()
+    /// <summary>Lists the stages of everyone but colleagues and those who withdrew.</summary>
+    public async Task<List<HiringStage>> ListForTeam()
     {
-        var rounds = new List<CandidateRound>();
+        var stages = new List<HiringStage>();
         foreach (var test in tests)
         {
-            rounds.AddRange(await ListResults(test.Id));
+            stages.AddRange(await ListResults(test.Id));
         }
 
-        rounds.AddRange(await ListInvited(work.QueryTeamCandidates().Where(row => !row.IsColleague)));
-        rounds.AddRange(await ListInterviews(new()));
-        rounds.RemoveAll(round => round.HasWithdrawn);
-        return rounds;
+        stages.AddRange(await ListInvited(work.QueryTeamCandidates().Where(row => !row.IsColleague)));
+        stages.AddRange(await ListInterviews(new()));
+        stages.RemoveAll(stage => stage.HasWithdrawn);
+        return stages;
     }
 
-    public async Task<List<CandidateRound>> ListForRecords(List<Guid> records)
+    public async Task<List<HiringStage>> ListForRecords(List<Guid> records)
     {
         var rows = work.Db.Candidates.Where(row => records.Contains(row.Id));
         var started = await rows.Where(row => row.SessionId != null && !row.IsColleague)
             .Select(row => new { Test = row.AssessmentId, Session = row.SessionId!.Value })
             .ToListAsync(cancel);
-        var rounds = new List<CandidateRound>();
+        var stages = new List<HiringStage>();
         foreach (var row in started.Where(row => _tests.ContainsKey(row.Test)))
         {
             var board = await LoadScoreboard(row.Test);
             if (board.Cohort.Find(row.Session) is { Candidate: not null } attempt)
             {
-                rounds.Add(new TestRound(_tests[row.Test], board.Rank(attempt), board.Scale));
+                stages.Add(new TestStage(_tests[row.Test], board.Rank(attempt), board.Scale));
             }
         }
 
-        return [.. rounds, .. await ListInvited(rows), .. await ListInterviews(new(Candidates: records))];
+        return [.. stages, .. await ListInvited(rows), .. await ListInterviews(new(Candidates: records))];
     }
 
-    private async Task<IEnumerable<TestRound>> ListResults(Guid test)
+    private async Task<IEnumerable<TestStage>> ListResults(Guid test)
     {
         var board = await LoadScoreboard(test);
         var source = _tests[test];
-        return board.Ranking.Select(result => new TestRound(source, result, board.Scale));
+        return board.Ranking.Select(result => new TestStage(source, result, board.Scale));
     }
 
-    private async Task<IEnumerable<InvitedRound>> ListInvited(IQueryable<CandidateRow> rows)
+    private async Task<IEnumerable<InvitedStage>> ListInvited(IQueryable<CandidateRow> rows)
     {
         if (!work.Role.Allows(TeamRight.Curate))
         {
@@ -108,13 +108,13 @@ internal sealed class RoundReader(
         // With the tests in the query, SQLite would read all of their candidates to find those of one page.
         found.RemoveAll(row => !_tests.ContainsKey(row.AssessmentId));
         return found.OrderBy(row => row.Number).Select(row =>
-            new InvitedRound(row.Id, _tests[row.AssessmentId], row.Number, row.Name, row.Email, row.Status)
+            new InvitedStage(row.Id, _tests[row.AssessmentId], row.Number, row.Name, row.Email, row.Status)
             {
                 IsColleague = row.IsColleague,
             });
     }
 
-    public async Task<IEnumerable<InterviewRound>> ListInterviews(LiveInterviewFilter filter)
+    public async Task<IEnumerable<InterviewStage>> ListInterviews(LiveInterviewFilter filter)
     {
         var rows = filter.Apply(work).Where(row => row.CanceledAt == null);
         var interviewed = rows.Select(row => row.CandidateId);
@@ -125,6 +125,6 @@ internal sealed class RoundReader(
 
         // That someone got an interview would tell a blind grader what the others think of the test.
         return interviews.Where(interview => interview.IsOnPanel || !ungraded.Contains(interview.Candidate.Id))
-            .Select(interview => new InterviewRound(new RoundSource(interview.Set, interview.Title, null), interview));
+            .Select(interview => new InterviewStage(new StageSource(interview.Set, interview.Title, null), interview));
     }
 }
