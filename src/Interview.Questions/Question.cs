@@ -177,7 +177,7 @@ public abstract record Question
 
     /// <summary>
     /// Precomputes and caches grading data. The first call may take a second, so make it before starting a transaction.
-    /// Otherwise, <see cref="Mark"/> and <see cref="RightAnswer"/> compute it on demand.
+    /// Otherwise, <see cref="GradeAnswer"/> and <see cref="RightAnswer"/> compute it on demand.
     /// </summary>
     public virtual void Prepare()
     {
@@ -186,7 +186,7 @@ public abstract record Question
     /// <summary>Grades a response.</summary>
     /// <param name="response">A canonical response, as <see cref="Read"/> gave it.</param>
     /// <exception cref="ArgumentException">The response is not canonical.</exception>
-    public abstract Grade Mark(string response);
+    public abstract Grade GradeAnswer(string response);
 
     /// <summary>Formats a response for display in reviews.</summary>
     /// <param name="response">A canonical response, as <see cref="Read"/> gave it.</param>

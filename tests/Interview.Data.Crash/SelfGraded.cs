@@ -56,7 +56,7 @@ public sealed record SelfGraded : Question
             : new ResponseReading(null, "Type a number from 0 to 1.");
 
     /// <inheritdoc/>
-    public override Grade Mark(string response) => new(double.Parse(response, CultureInfo.InvariantCulture), []);
+    public override Grade GradeAnswer(string response) => new(double.Parse(response, CultureInfo.InvariantCulture), []);
 
     /// <inheritdoc/>
     public override RichText Describe(string response) => Say(response);

@@ -23,7 +23,8 @@ public sealed partial class OwnBankTests
 
         Assert.InRange(typed.Count, 1000, int.MaxValue);
         AssertNone(typed
-            .Where(item => item.Question.Read(item.Text).Response is not { } read || item.Question.Mark(read).Score < 1)
+            .Where(item => item.Question.Read(item.Text).Response is not { } read || item.Question.GradeAnswer(
+                read).Score < 1)
             .Select(item => $"{item.Question.Id}: {item.Text}"));
     }
 
@@ -38,7 +39,7 @@ public sealed partial class OwnBankTests
         from question in Variants.Value.OfType<NumericQuestion>()
         from mistake in question.Mistakes
         let response = question.Read(new Quantity(mistake.Value.Value, "").ToText()).Response
-        where response is not null && question.Mark(question.Reread(response)).Score > 0
+        where response is not null && question.GradeAnswer(question.Reread(response)).Score > 0
         select $"{question.Id}: {mistake.Value}");
 
     [Fact]

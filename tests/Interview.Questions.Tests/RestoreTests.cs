@@ -74,8 +74,8 @@ public sealed class RestoreTests : IDisposable
 
         var question = _folder.Load().Restore("own/1", head + body);
 
-        Assert.Equal(1, question.Mark(question.Read(right).Response!).Score);
-        Assert.Equal(0, question.Mark(question.Read(wrong).Response!).Score);
+        Assert.Equal(1, question.GradeAnswer(question.Read(right).Response!).Score);
+        Assert.Equal(0, question.GradeAnswer(question.Read(wrong).Response!).Score);
         Assert.DoesNotContain("blue", question.Prompt.Plain, StringComparison.Ordinal);
     }
 

@@ -61,13 +61,13 @@ public sealed class MockSummaries(IDbContextFactory<InterviewDb> contexts)
             .Where(
                 row => db.MockEvents.Any(
                     eventRow => eventRow.SessionId == row.Id && eventRow.Kind == MockEventKind.Ended));
-        var marks = await finishedSessions
+        var grades = await finishedSessions
             .Join(db.MockEvents, row => row.Id, eventRow => eventRow.SessionId, (_, eventRow) => eventRow)
             .Where(eventRow => eventRow.Kind == MockEventKind.Marked
                 || (eventRow.Kind == MockEventKind.Reviewed && eventRow.Text.StartsWith(ResultTag)))
             .OrderBy(eventRow => eventRow.Number)
             .ToListAsync(cancel);
-        return marks.ToLookup(
+        return grades.ToLookup(
             eventRow => eventRow.SessionId,
             eventRow => new MockEvent(eventRow.Number, eventRow.At, eventRow.By, eventRow.Kind, eventRow.Text));
     }

@@ -7,10 +7,10 @@ internal static class GradingTables
 {
     public static void Configure(ModelBuilder model)
     {
-        model.Entity<MarkerRow>(markers =>
+        model.Entity<GraderRow>(graders =>
         {
-            markers.HasKey(marker => new { marker.AssessmentId, marker.MemberId });
-            markers.HasOne<AssessmentRow>().WithMany().HasForeignKey(marker => marker.AssessmentId)
+            graders.HasKey(grader => new { grader.AssessmentId, grader.MemberId });
+            graders.HasOne<AssessmentRow>().WithMany().HasForeignKey(grader => grader.AssessmentId)
                 .OnDelete(DeleteBehavior.Cascade);
         });
         model.Entity<EstimateRow>(estimates =>

@@ -84,7 +84,7 @@ public abstract class InterviewDb(DbContextOptions options) : DbContext(options)
 
     internal DbSet<CandidateLinkRow> CandidateLinks => Set<CandidateLinkRow>();
 
-    internal DbSet<MarkerRow> Markers => Set<MarkerRow>();
+    internal DbSet<GraderRow> Graders => Set<GraderRow>();
 
     internal DbSet<EstimateRow> Estimates => Set<EstimateRow>();
 

@@ -12,7 +12,7 @@ internal sealed class ReviewRow
 
     /// <summary>The rubric points that the answers met, as JSON.</summary>
     [Column("marks")]
-    public required string Marks { get; init; }
+    public required string Grades { get; init; }
 
     public required string Comment { get; init; }
 

@@ -84,7 +84,7 @@ internal sealed class AnswerRecorder(
             };
         }
 
-        return CreateAttempt(submission, session, item, response, question.Mark(response).Score, now);
+        return CreateAttempt(submission, session, item, response, question.GradeAnswer(response).Score, now);
     }
 
     private static GradedAnswer Grade(ItemSnapshot snapshot, Submission submission)

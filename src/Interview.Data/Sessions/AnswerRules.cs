@@ -78,7 +78,7 @@ internal static class AnswerRules
 
     /// <summary>Determines whether a try is good enough that it needs no other.</summary>
     public static bool IsAccepted(Question question, GivenAnswer answer) =>
-        answer.IsCorrect(question) || question.Mark(answer.Response).Score >= 1;
+        answer.IsCorrect(question) || question.GradeAnswer(answer.Response).Score >= 1;
 
     /// <summary>Returns the error for an invalid confidence level, or null. An answer counts without one.</summary>
     public static string? ValidateConfidence(Confidence? confidence) =>

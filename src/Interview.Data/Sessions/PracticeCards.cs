@@ -62,7 +62,7 @@ public sealed class PracticeCards(ITransactionRunner transactions, TimeProvider 
             Seed = unchecked((long)question.Seed),
             Try = 1,
             Response = reading.Response!,
-            Score = answer.Text is null ? 0 : question.Mark(reading.Response!).Score,
+            Score = answer.Text is null ? 0 : question.GradeAnswer(reading.Response!).Score,
             Confidence = answer.Confidence,
             At = now.AddSeconds(-ageSeconds),
             Hints = Math.Clamp(answer.Hints, 0, PracticeSessions.MaxHints),

@@ -72,7 +72,7 @@ public sealed record SessionItem(
     public SessionItem WithTry(string response, DateTimeOffset at)
     {
         var number = (Answer?.Try ?? 0) + 1;
-        var score = FirstTry.ToPoints(Question.Mark(response).Score, number, Hints, isExam: false);
+        var score = FirstTry.ToPoints(Question.GradeAnswer(response).Score, number, Hints, isExam: false);
         var answer = new GivenAnswer(number, response, score, Confidence: null, at) { Hints = Hints };
         return WithAnswer(answer, AnswerRules.IsSettled(QuizMode.Practice, Question, answer, isShown: false));
     }

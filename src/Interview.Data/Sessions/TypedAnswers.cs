@@ -2,7 +2,7 @@ using Interview.Data.Drafts;
 using Interview.Data.Model;
 using Interview.Data.Outages;
 using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Marking;
+using Interview.Data.Teams.Grading;
 using Interview.Data.Writing;
 using Interview.Practice;
 using Interview.Questions;

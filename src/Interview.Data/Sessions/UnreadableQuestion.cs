@@ -41,7 +41,7 @@ internal sealed record UnreadableQuestion : Question
 
     /// <inheritdoc/>
     /// <remarks>No feedback is available. The answer keeps the score that was saved with it.</remarks>
-    public override Grade Mark(string response) => new(0, []);
+    public override Grade GradeAnswer(string response) => new(0, []);
 
     /// <inheritdoc/>
     public override RichText Describe(string response) => UnavailableMessage;

@@ -113,7 +113,7 @@ internal sealed class Step01NumericAnswers(QuestionSnapshots snapshots) : IUpgra
         try
         {
             var response = question.Reread(attempt.Response);
-            return (response, question.Mark(response).Score);
+            return (response, question.GradeAnswer(response).Score);
         }
         catch (ArgumentException)
         {

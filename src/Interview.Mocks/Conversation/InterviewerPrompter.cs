@@ -47,14 +47,14 @@ public static class InterviewerPrompter
     /// </summary>
     public static NewMockEvent[] Finish(MockState state)
     {
-        var marks = MockGrades.Of(state.Session.Events);
-        var missedMarks =
+        var grades = MockGrades.Of(state.Session.Events);
+        var missedGrades =
             from point in state.Script.Points
             let place = MockPlace.Of(point)
             where state.Session.Match is not null && WasAsked(state, point)
-            where marks.GetGrade(MockRole.Interviewer, place) is null
+            where grades.GetGrade(MockRole.Interviewer, place) is null
             select new NewMockEvent(MockRole.Interviewer, MockEventKind.Marked, $"{place} {MockGrades.Missed}");
-        return [.. missedMarks, new(MockRole.Interviewer, MockEventKind.Ended)];
+        return [.. missedGrades, new(MockRole.Interviewer, MockEventKind.Ended)];
     }
 
     private static bool WasAsked(MockState state, RubricPoint point)
@@ -128,7 +128,7 @@ public static class InterviewerPrompter
 
     private static IEnumerable<ScriptLine?> ListQuestionLines(MockState state)
     {
-        var marks = MockGrades.Of(state.Session.Events);
+        var grades = MockGrades.Of(state.Session.Events);
         var firstUnmet = MockAgenda.ListOpenPoints(state).Where(point => !IsMet(point)).Take(1);
         var points = firstUnmet.Select(point => CreateLine(
             new Cue(CueKind.Point, $"{MockPlace.Of(point)}"), "If they don't bring it up, ask", point.Ask));
@@ -145,7 +145,7 @@ public static class InterviewerPrompter
 
         return points;
 
-        bool IsMet(RubricPoint point) => marks.GetGrade(MockRole.Interviewer, MockPlace.Of(point)) == true;
+        bool IsMet(RubricPoint point) => grades.GetGrade(MockRole.Interviewer, MockPlace.Of(point)) == true;
     }
 
     private static IEnumerable<ScriptLine?> ListDiveLines(MockState state, bool isCovered)

@@ -49,18 +49,18 @@ public sealed class MockGrades
     /// <summary>Reads the grades from an interview's events, as they were given.</summary>
     public static MockGrades Of(IEnumerable<MockEvent> events)
     {
-        var marks = new MockGrades();
-        foreach (var mark in events.Where(mockEvent => mockEvent.Kind == MockEventKind.Marked))
+        var givenGrades = new MockGrades();
+        foreach (var givenGrade in events.Where(mockEvent => mockEvent.Kind == MockEventKind.Marked))
         {
-            if (mark.Text.Split(' ', 3) is [var place, var word, .. var evidence]
+            if (givenGrade.Text.Split(' ', 3) is [var place, var word, .. var evidence]
                 && MockPlace.Read(place) is { } point)
             {
                 bool? isMet = word switch { Met => true, Missed => false, _ => null };
-                marks._latest[(mark.By, point)] = (isMet, evidence.FirstOrDefault(""));
+                givenGrades._latest[(givenGrade.By, point)] = (isMet, evidence.FirstOrDefault(""));
             }
         }
 
-        return marks;
+        return givenGrades;
     }
 
     /// <summary>Whether a string is a valid grade.</summary>
@@ -90,6 +90,6 @@ public sealed class MockGrades
         interviewer ?? candidate ?? defaultGrade;
 
     /// <summary>Totals the grades, ignoring ungraded points.</summary>
-    internal static Tally Sum(IEnumerable<bool?> marks) =>
-        Tally.Of(marks.OfType<bool>().Select(isMet => isMet ? 1.0 : 0.0));
+    internal static Tally Sum(IEnumerable<bool?> givenGrades) =>
+        Tally.Of(givenGrades.OfType<bool>().Select(isMet => isMet ? 1.0 : 0.0));
 }

@@ -31,7 +31,7 @@ public sealed record MockReport(
     public string MockUrl => IsInBank ? $"/mock/{Mock.Slug}" : "/mock";
 
     /// <summary>The number of rubric points that were graded, and how many were met.</summary>
-    public Tally Marked =>
+    public Tally Graded =>
         MockGrades.Sum(Stages.SelectMany(stage => stage.Points).Select(point => point.EffectiveGrade));
 
     /// <summary>How many points the rubric has.</summary>

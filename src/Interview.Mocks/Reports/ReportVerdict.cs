@@ -14,15 +14,15 @@ public sealed record ReportVerdict(string Headline, string Basis)
     /// <summary>Summarizes an interview's grades.</summary>
     public static ReportVerdict Compute(MockReport report)
     {
-        var marked = report.Marked;
-        var ungraded = report.PointCount - marked.Count;
-        if (marked.Count == 0)
+        var graded = report.Graded;
+        var ungraded = report.PointCount - graded.Count;
+        if (graded.Count == 0)
         {
             return new ReportVerdict("Not graded yet", "");
         }
 
         var unit = ungraded == 0 ? "points" : "graded points";
-        var headline = $"{FormatScore(marked)} {unit}";
+        var headline = $"{FormatScore(graded)} {unit}";
         var ungradedNote = ungraded switch
         {
             0 => DescribeUnchecked(report),
@@ -33,7 +33,7 @@ public sealed record ReportVerdict(string Headline, string Basis)
     }
 
     /// <summary>A score in words, such as <c>2 of 3</c>.</summary>
-    public static string FormatScore(Tally marked) => $"{ScoreFormatter.Format(marked.Sum)} of {marked.Count}";
+    public static string FormatScore(Tally graded) => $"{ScoreFormatter.Format(graded.Sum)} of {graded.Count}";
 
     private static string DescribeUnchecked(MockReport report) =>
         report.Stages.SelectMany(stage => stage.Points).Count(point => point.IsMissedByDefault) switch
@@ -46,8 +46,8 @@ public sealed record ReportVerdict(string Headline, string Basis)
     /// <summary>Compares the fully graded stages.</summary>
     private static string DescribeBestAndWorst(MockReport report)
     {
-        var fullyGraded = report.Stages.Where(stage => stage.Marked.Count == stage.Points.Length).ToList();
-        var shares = fullyGraded.ConvertAll(stage => stage.Marked.Share ?? 0);
+        var fullyGraded = report.Stages.Where(stage => stage.Graded.Count == stage.Points.Length).ToList();
+        var shares = fullyGraded.ConvertAll(stage => stage.Graded.Share ?? 0);
         if (shares.Count < 2 || shares.Max() <= shares.Min())
         {
             return "";
@@ -57,8 +57,8 @@ public sealed record ReportVerdict(string Headline, string Basis)
 
         string DescribeStages(string word, double share)
         {
-            var names = fullyGraded.Where(stage => stage.Marked.Share == share)
-                .Select(stage => $"{stage.Stage.Title} ({FormatScore(stage.Marked)})")
+            var names = fullyGraded.Where(stage => stage.Graded.Share == share)
+                .Select(stage => $"{stage.Stage.Title} ({FormatScore(stage.Graded)})")
                 .ToList();
             return names.Count <= MaxNamedStages ? $"{word}: {string.Join(" and ", names)}." : "";
         }

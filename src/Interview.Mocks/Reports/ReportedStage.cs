@@ -25,10 +25,10 @@ public sealed record ReportedStage(
     ImmutableArray<BrokenClaim> Broken)
 {
     /// <summary>The number of rubric points that were graded, and how many were met.</summary>
-    public Tally Marked => MockGrades.Sum(Points.Select(point => point.EffectiveGrade));
+    public Tally Graded => MockGrades.Sum(Points.Select(point => point.EffectiveGrade));
 
     /// <summary>Whether it is certain that fewer than half of the points are met.</summary>
-    public bool IsWeak => (Marked.Count - Marked.Sum) * 2 > Points.Length;
+    public bool IsWeak => (Graded.Count - Graded.Sum) * 2 > Points.Length;
 }
 
 /// <summary>A rubric point and its grades.</summary>

@@ -78,7 +78,7 @@ public sealed record AnswerTab(string Label, bool IsCorrect)
         var pick = question is PredictQuestion predict
             ? predict.Read(predict.Choices[index]).Response!
             : index.ToString(CultureInfo.InvariantCulture);
-        var grade = question.Mark(pick);
+        var grade = question.GradeAnswer(pick);
         var firstIndexWithSameResult = runs.TakeWhile(other => other != run && !ShowSameResult(other, run)).Count();
         var label = run.Label.Length > 0 ? run.Label : $"Option {index + 1}";
         return new AnswerTab(label, option?.IsRight ?? grade.Score >= 1)
@@ -118,7 +118,7 @@ public sealed record AnswerTab(string Label, bool IsCorrect)
         var link = response == ClaimQuestion.Holds
             ? AnswerSettings.FindCorrect(question)
             : AnswerSettings.FindForResponse(question, response);
-        var grade = question.Mark(response);
+        var grade = question.GradeAnswer(response);
         var text = question.Describe(response);
         var name = tryIndex < 0 ? "Solution" : $"Try {tryIndex + 1}";
         return new(question is NumericQuestion ? text.Plain : name, grade.Score >= 1)

@@ -10,14 +10,14 @@ public static class DoubleGrading
     internal const int MinAnswers = 20;
 
     /// <summary>Returns the fraction of rubric points awarded, averaged over the reviewers.</summary>
-    public static double Mean(IEnumerable<IReadOnlyCollection<int>> marks, int points) =>
-        marks.Average(found => (double)found.Count / points);
+    public static double Mean(IEnumerable<IReadOnlyCollection<int>> grades, int points) =>
+        grades.Average(found => (double)found.Count / points);
 
     /// <summary>The share of the points that most reviewers found.</summary>
-    public static double Majority(IReadOnlyCollection<IReadOnlyCollection<int>> marks, int points)
+    public static double Majority(IReadOnlyCollection<IReadOnlyCollection<int>> grades, int points)
     {
-        var votesByPoint = marks.SelectMany(found => found).CountBy(point => point);
-        var awarded = votesByPoint.Count(votes => 2 * votes.Value > marks.Count);
+        var votesByPoint = grades.SelectMany(found => found).CountBy(point => point);
+        var awarded = votesByPoint.Count(votes => 2 * votes.Value > grades.Count);
         return (double)awarded / points;
     }
 

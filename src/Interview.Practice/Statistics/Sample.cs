@@ -9,14 +9,14 @@ public sealed class Sample
     private readonly double[] _deviations;
 
     /// <summary>Creates a sample. Samples to be compared must list the same people in the same order.</summary>
-    public Sample(double[] marks)
+    public Sample(double[] scores)
     {
-        Mean = marks.Length == 0 ? null : marks.Average();
+        Mean = scores.Length == 0 ? null : scores.Average();
         var mean = Mean ?? 0;
-        _deviations = new double[marks.Length];
-        for (var i = 0; i < marks.Length; i++)
+        _deviations = new double[scores.Length];
+        for (var i = 0; i < scores.Length; i++)
         {
-            _deviations[i] = marks[i] - mean;
+            _deviations[i] = scores[i] - mean;
         }
 
         Variance = Covariance(this);

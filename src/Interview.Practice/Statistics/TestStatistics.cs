@@ -65,7 +65,7 @@ public sealed record TestStatistics
     public static TestStatistics Of(IReadOnlyList<double> highest, IReadOnlyList<IReadOnlyList<double>> people)
     {
         Check(highest, people);
-        var totals = people.Select(marks => marks.Sum()).ToArray();
+        var totals = people.Select(itemScores => itemScores.Sum()).ToArray();
         var total = new Sample(totals);
         var columns = highest.Select((_, item) => GetColumn(people, item)).ToArray();
         var samples = Array.ConvertAll(columns, column => new Sample(column));
@@ -82,7 +82,7 @@ public sealed record TestStatistics
         var weights = Array.ConvertAll(samples, sample => Sample.Root(sample.Covariance(total)));
         foreach (var (item, sample) in samples.Index())
         {
-            var restOfTest = new Sample([.. totals.Zip(columns[item], (all, mark) => all - mark)]);
+            var restOfTest = new Sample([.. totals.Zip(columns[item], (all, itemScore) => all - itemScore)]);
             yield return new ItemStatistics(
                 totals.Length,
                 Facility: 100 * Sample.Ratio(sample.Mean, highest[item]),
@@ -93,7 +93,7 @@ public sealed record TestStatistics
     }
 
     private static double[] GetColumn(IReadOnlyList<IReadOnlyList<double>> people, int item) =>
-        [.. people.Select(marks => marks[item])];
+        [.. people.Select(itemScores => itemScores[item])];
 
     private static Discrimination Discriminate(Sample item, Sample rest) => new(
         100 * Sample.Ratio(item.Covariance(rest), item.StandardDeviation * rest.StandardDeviation),
@@ -101,33 +101,34 @@ public sealed record TestStatistics
 
     private static void Check(IReadOnlyList<double> highest, IReadOnlyList<IReadOnlyList<double>> people)
     {
-        foreach (var (item, mark) in highest.Index())
+        foreach (var (item, itemScore) in highest.Index())
         {
-            if (mark is not (>= 0 and < double.PositiveInfinity))
+            if (itemScore is not (>= 0 and < double.PositiveInfinity))
             {
                 var message = string.Create(
                     CultureInfo.InvariantCulture,
-                    $"The maximum score for question {item + 1} must be at least 0, not {mark}.");
+                    $"The maximum score for question {item + 1} must be at least 0, not {itemScore}.");
                 throw new ArgumentException(message, nameof(highest));
             }
         }
 
-        foreach (var (person, marks) in people.Index())
+        foreach (var (person, itemScores) in people.Index())
         {
-            if (marks.Count != highest.Count)
+            if (itemScores.Count != highest.Count)
             {
                 throw new ArgumentException(
-                    $"Person {person + 1} has {marks.Count} scores for {highest.Count} questions.", nameof(people));
+                    $"Person {person + 1} has {itemScores.Count} scores for {highest.Count} questions.",
+                    nameof(people));
             }
 
-            foreach (var (item, mark) in marks.Index())
+            foreach (var (item, itemScore) in itemScores.Index())
             {
-                var isInRange = mark >= 0 && mark <= highest[item];
+                var isInRange = itemScore >= 0 && itemScore <= highest[item];
                 if (!isInRange)
                 {
                     var message = string.Create(
                         CultureInfo.InvariantCulture,
-                        $"Score {item + 1} of person {person + 1} must be from 0 to {highest[item]}, not {mark}.");
+                        $"Score {item + 1} of person {person + 1} must be from 0 to {highest[item]}, not {itemScore}.");
                     throw new ArgumentException(message, nameof(people));
                 }
             }

@@ -51,7 +51,7 @@ internal static class HeadlineValues
 
         return NumberInText.FindAll(headline)
             .Select(number => number.IsSpelledOut ? number.Value.ToString(CultureInfo.InvariantCulture) : number.Text)
-            .Any(number => predict.Read(number).Response is { } response && predict.Mark(response).Score >= 1);
+            .Any(number => predict.Read(number).Response is { } response && predict.GradeAnswer(response).Score >= 1);
     }
 
     /// <summary>Lists the numbers that are new in a correct prediction, but that its headline lacks.</summary>

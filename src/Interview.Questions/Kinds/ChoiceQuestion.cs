@@ -47,7 +47,7 @@ public abstract record ChoiceQuestion : Question
     }
 
     /// <inheritdoc/>
-    public override Grade Mark(string response)
+    public override Grade GradeAnswer(string response)
     {
         var picked = GetPicked(response);
         var remarks = picked

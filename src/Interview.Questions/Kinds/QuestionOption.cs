@@ -18,5 +18,5 @@ public sealed record QuestionOption(int Index, string Value, string Response, st
     /// revealed.
     /// </summary>
     public bool IsRight(Question question) =>
-        question is ChoiceQuestion choice ? choice.Options[Index].IsRight : question.Mark(Response).Score >= 1;
+        question is ChoiceQuestion choice ? choice.Options[Index].IsRight : question.GradeAnswer(Response).Score >= 1;
 }

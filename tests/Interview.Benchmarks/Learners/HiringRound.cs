@@ -1,9 +1,9 @@
 using Interview.Data.Sessions;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Grading;
 using Interview.Data.Teams.Keys;
 using Interview.Data.Teams.Lines;
-using Interview.Data.Teams.Marking;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;

@@ -102,7 +102,7 @@ public abstract class SessionTests(Database database)
         var item = (await learner.GetSession()).Items[0];
 
         Assert.Equal(("lost", 0.5), (item.Question.Kind, item.Answer!.Score));
-        Assert.Empty(item.Question.Mark(item.Answer.Response).Remarks);
+        Assert.Empty(item.Question.GradeAnswer(item.Answer.Response).Remarks);
         Assert.Equal(item.Question.Prompt, item.Question.Describe(item.Answer.Response));
     }
 

@@ -193,9 +193,9 @@ public abstract class AccountMergeTests(Database database)
             Comment = "",
         },
         new ApiAnswerRow { By = user, RequestHash = "", TeamId = team, Answer = [1], At = Now },
-        new MarkerRow { AssessmentId = assessment, MemberId = user, Marks = true },
+        new GraderRow { AssessmentId = assessment, MemberId = user, IsGrader = true },
         new EstimateRow { AssessmentId = assessment, MemberId = user, Slot = 0, Estimate = 7, FollowsScores = false },
-        new ReviewRow { CandidateId = candidate, ReviewerId = user, Marks = "[]", Comment = "", At = Now },
+        new ReviewRow { CandidateId = candidate, ReviewerId = user, Grades = "[]", Comment = "", At = Now },
         new DecisionRow
         {
             CandidateId = candidate, Id = user, By = user, Decision = Decision.Advance, Reason = "", At = Now,

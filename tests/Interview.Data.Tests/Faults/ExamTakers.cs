@@ -58,7 +58,7 @@ internal sealed class ExamTakers
         foreach (var answer in stored)
         {
             var question = _database.Bank.Find(answer.QuestionId)!;
-            Assert.Equal(question.Mark(answer.Response).Score, answer.Score);
+            Assert.Equal(question.GradeAnswer(answer.Response).Score, answer.Score);
         }
     }
 

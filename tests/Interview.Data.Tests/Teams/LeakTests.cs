@@ -265,7 +265,7 @@ public abstract class LeakTests(Database database)
     {
         var things = await TeamThings.Create(await TestTeam.Create(database));
 
-        // No answer here can be graded. MarkingTests covers grading by a reviewer.
+        // No answer here can be graded. GradingTests covers grading by a reviewer.
         foreach (var (method, (name, lowest)) in Methods.Zip(Roles)
             .Where(item => item.Second.Name != "BlindGrading.SaveGrade"))
         {

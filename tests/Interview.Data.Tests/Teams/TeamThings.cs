@@ -81,7 +81,7 @@ internal sealed class TeamThings
             ["link"] = link,
             ["rule"] = await Rule(team),
             ["member"] = team.Viewer,
-            ["marker"] = team.Curator,
+            ["grader"] = team.Curator,
             ["attempt"] = attempt.Seat.Session,
             ["key"] = keys[0].Id,
             ["webhook"] = webhook!.Id,
@@ -257,7 +257,7 @@ internal sealed class TeamThings
         "interviewIds" => new List<Guid> { _ids["interview"] },
         "points" => 1.0,
         "slot" or "estimate" => 0,
-        "mark" => new RubricGrade(0, []),
+        "grade" or "givenGrade" => new RubricGrade(0, []),
         var name => throw new InvalidOperationException($"What is a {name}?"),
     };
 }

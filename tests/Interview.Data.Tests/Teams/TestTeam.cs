@@ -1,7 +1,7 @@
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Grading;
 using Interview.Data.Teams.Items;
-using Interview.Data.Teams.Marking;
 using Interview.Data.Teams.People.Table;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;

@@ -39,7 +39,7 @@ public sealed class ChoiceTests
     [InlineData("1", 0)]
     [InlineData("2", 0)]
     public void A_single_choice_is_right_or_wrong(string response, double score) =>
-        Assert.Equal(score, _single.Mark(response).Score);
+        Assert.Equal(score, _single.GradeAnswer(response).Score);
 
     // Options 0 and 2 are correct. The score is (correct picks - wrong picks) / correct options, at least 0.
     [Theory]
@@ -50,12 +50,12 @@ public sealed class ChoiceTests
     [InlineData("0,1,2,3", 0)]
     [InlineData("1,3", 0)]
     public void A_wrong_pick_takes_a_right_one_away(string response, double score) =>
-        Assert.Equal(score, _multiple.Mark(response).Score);
+        Assert.Equal(score, _multiple.GradeAnswer(response).Score);
 
     [Fact]
     public void A_wrong_pick_is_remarked_with_its_misconception()
     {
-        var remarks = _multiple.Mark("0,1,3").Remarks;
+        var remarks = _multiple.GradeAnswer("0,1,3").Remarks;
 
         Assert.Equal(["W = 1, R = 1", "W = 1, R = 2"], remarks.Select(remark => remark.About.Plain));
         Assert.Equal("any two sets meet", remarks[0].Misconception);
@@ -82,7 +82,7 @@ public sealed class ChoiceTests
     {
         Assert.Equal((null, "Pick at least one option."), Both(_multiple.Read(submitted)));
         Assert.Equal((null, "Pick one option."), Both(_single.Read(submitted)));
-        Assert.Throws<ArgumentException>(() => _multiple.Mark(submitted));
+        Assert.Throws<ArgumentException>(() => _multiple.GradeAnswer(submitted));
     }
 
     [Fact]

@@ -71,7 +71,7 @@ public sealed class CodeTests : IDisposable
     [InlineData(CodeSamples.Refused, 0, null)]
     public void Only_code_that_holds_scores_and_only_the_same_failure_is_named(string code, int score, string? mistake)
     {
-        var grade = Exercise.Mark(code);
+        var grade = Exercise.GradeAnswer(code);
 
         Assert.Equal((score, false), ((int)grade.Score, grade.IsUndecided));
         Assert.Equal(mistake, grade.Remarks.SingleOrDefault()?.About.Plain);
@@ -87,7 +87,7 @@ public sealed class CodeTests : IDisposable
 
         var exercise = Assert.Single(Load(Changed("## Hints", twin)).Exercises);
 
-        Assert.Empty(exercise.Mark(CodeSamples.Broken).Remarks);
+        Assert.Empty(exercise.GradeAnswer(CodeSamples.Broken).Remarks);
     }
 
     [Theory]

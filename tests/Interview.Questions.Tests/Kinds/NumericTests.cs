@@ -46,7 +46,7 @@ public sealed class NumericTests
     public void What_is_no_such_number_is_answered_with_what_to_do(string submitted, string problem)
     {
         Assert.Equal(new ResponseReading(null, problem), _seconds.Read(submitted));
-        Assert.Throws<ArgumentException>(() => _seconds.Mark(submitted));
+        Assert.Throws<ArgumentException>(() => _seconds.GradeAnswer(submitted));
     }
 
     [Theory]
@@ -88,7 +88,7 @@ public sealed class NumericTests
     {
         var question = Ask(answer, tolerance: null, "How many pages a second can it serve?");
 
-        Assert.Equal(1, question.Mark(question.Read(typed).Response!).Score);
+        Assert.Equal(1, question.GradeAnswer(question.Read(typed).Response!).Score);
     }
 
     [Theory]
@@ -105,7 +105,7 @@ public sealed class NumericTests
         var question = Ask(answer, tolerance: null);
 
         Assert.Equal(response, question.Read(typed).Response);
-        Assert.Equal(0, question.Mark(response).Score);
+        Assert.Equal(0, question.GradeAnswer(response).Score);
     }
 
     [Theory, InlineData("86.4"), InlineData("86.4 million"), InlineData("86.4M IDs"), InlineData("86,400,000")]
@@ -144,7 +144,7 @@ public sealed class NumericTests
 
     [Theory, InlineData("33.3 %"), InlineData("33.3%"), InlineData("33,3"), InlineData("33.25")]
     public void A_percentage_is_a_number_with_the_unit_percent(string submitted) =>
-        Assert.Equal(1, _percent.Mark(_percent.Read(submitted).Response!).Score);
+        Assert.Equal(1, _percent.GradeAnswer(_percent.Read(submitted).Response!).Score);
 
     [Fact]
     public void A_percentage_is_shown_without_a_blank_and_stored_with_one()
@@ -163,16 +163,16 @@ public sealed class NumericTests
     [InlineData("9.7790001 s", 0)]
     [InlineData("-79228162514264337593543950335 s", 0)]
     public void The_tolerance_includes_its_ends(string response, double score) =>
-        Assert.Equal(score, _seconds.Mark(response).Score);
+        Assert.Equal(score, _seconds.GradeAnswer(response).Score);
 
     [Fact]
     public void A_known_mistake_is_named()
     {
-        var remark = Assert.Single(_seconds.Mark("9.88 s").Remarks);
+        var remark = Assert.Single(_seconds.GradeAnswer("9.88 s").Remarks);
 
         Assert.Equal(("9.88 s", "clocks agree"), (remark.About.Plain, remark.Misconception));
         Assert.Equal("The <strong>drift</strong> has to be taken off too.", remark.Feedback.Html);
-        Assert.Empty(_seconds.Mark("5 s").Remarks);
+        Assert.Empty(_seconds.GradeAnswer("5 s").Remarks);
     }
 
     // Both 9.85 and 9.88 are within 0.05 of either response.
@@ -189,8 +189,8 @@ public sealed class NumericTests
 
                 """));
 
-        Assert.Equal(misconception, Assert.Single(question.Mark(response).Remarks).Misconception);
-        Assert.Equal(1, question.Mark("9.82 s").Score); // nearer to 9.85, but right
+        Assert.Equal(misconception, Assert.Single(question.GradeAnswer(response).Remarks).Misconception);
+        Assert.Equal(1, question.GradeAnswer("9.82 s").Score); // nearer to 9.85, but right
     }
 
     [Fact]

@@ -22,15 +22,15 @@ public sealed class PartKindTests
     [InlineData("2,3,4,1", 0)]
     [InlineData("4,3,2,1", 0)]
     public void An_order_is_worth_the_pairs_that_it_respects(string places, double score) =>
-        Assert.Equal(score, _order.Mark(places).Score, 10);
+        Assert.Equal(score, _order.GradeAnswer(places).Score, 10);
 
     [Fact]
     public void Without_pairs_only_the_order_of_the_list_is_right()
     {
         var strict = Read("kind: order", PartSamples.Steps);
 
-        Assert.Equal(1, strict.Mark("1,2,3,4").Score);
-        Assert.Equal(4.0 / 6, strict.Mark("2,1,3,4").Score, 10);
+        Assert.Equal(1, strict.GradeAnswer("1,2,3,4").Score);
+        Assert.Equal(4.0 / 6, strict.GradeAnswer("2,1,3,4").Score, 10);
         Assert.StartsWith("<ol>", strict.RightAnswer.Html, StringComparison.Ordinal);
         Assert.StartsWith("<p>One of several", _order.RightAnswer.Html, StringComparison.Ordinal);
     }
@@ -38,10 +38,10 @@ public sealed class PartKindTests
     [Fact]
     public void Who_misplaces_a_step_hears_why_it_stands_where_it_does()
     {
-        Assert.Empty(_order.Mark("2,1,3,4").Remarks);
+        Assert.Empty(_order.GradeAnswer("2,1,3,4").Remarks);
         Assert.Equal([2], _order.Misplaced("2,3,1,4"));
 
-        var remark = Assert.Single(_order.Mark("2,3,1,4").Remarks);
+        var remark = Assert.Single(_order.GradeAnswer("2,3,1,4").Remarks);
         Assert.Equal("The follower asks for votes.", remark.About.Plain);
         Assert.Equal("It asks <strong>after</strong> its timeout.", remark.Feedback.Html);
     }
@@ -67,7 +67,7 @@ public sealed class PartKindTests
     [InlineData("2,1,0", 1)]
     [InlineData("1,0,2", 0)]
     public void A_match_is_worth_the_rows_that_are_placed_right(string partners, int right) =>
-        Assert.Equal(right / 3.0, _match.Mark(partners).Score, 10);
+        Assert.Equal(right / 3.0, _match.GradeAnswer(partners).Score, 10);
 
     [Fact]
     public void Who_places_a_row_wrongly_hears_why_it_belongs_elsewhere()
@@ -75,7 +75,7 @@ public sealed class PartKindTests
         Assert.Equal(3, _match.OptionCount);
         Assert.Equal("Guarantee", _match.Asked);
 
-        var remark = Assert.Single(_match.Mark("1,0,").Remarks);
+        var remark = Assert.Single(_match.GradeAnswer("1,0,").Remarks);
         Assert.Equal("Sell a seat", remark.About.Plain);
         Assert.Equal("Two buyers must not both succeed.", remark.Feedback.Plain);
         Assert.Equal("Sell a seat: Any replica\nShow the plan: –\nShow the prices: –", _match.Describe("1,,").Plain);
@@ -98,7 +98,7 @@ public sealed class PartKindTests
     [InlineData("terms|4|read write lease", 1)]
     [InlineData("||lease", 0)]
     public void Gaps_take_case_blanks_and_hyphens_as_they_come(string submitted, int right) =>
-        Assert.Equal(right / 3.0, _cloze.Mark(_cloze.Read(submitted).Response!).Score, 10);
+        Assert.Equal(right / 3.0, _cloze.GradeAnswer(_cloze.Read(submitted).Response!).Score, 10);
 
     [Fact]
     public void The_prompt_has_blanks_and_the_answers_fill_them()
@@ -132,9 +132,9 @@ public sealed class PartKindTests
         var response = _open.Read("2,0,2\n  Sets share a replica.\r\nTwo\0 of three. ").Response!;
 
         Assert.Equal("0,2\nSets share a replica.\nTwo of three.", response);
-        Assert.Equal(2.0 / 3, _open.Mark(response).Score, 10);
+        Assert.Equal(2.0 / 3, _open.GradeAnswer(response).Score, 10);
         Assert.Equal("<p>Sets share a replica.</p><p>Two of three.</p>", _open.Describe(response).Html);
-        Assert.Equal(0, _open.Mark("\nI do not know.").Score);
+        Assert.Equal(0, _open.GradeAnswer("\nI do not know.").Score);
     }
 
     [Theory]

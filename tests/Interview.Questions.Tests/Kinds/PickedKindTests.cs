@@ -18,7 +18,7 @@ public sealed class PickedKindTests
     [InlineData("0", 0, "Requirement not met: “Storage never accepts")]
     public void The_fewest_that_hold_are_right_and_more_are_half_right(string set, double score, string finding)
     {
-        var grade = _fix.Mark(set);
+        var grade = _fix.GradeAnswer(set);
 
         Assert.Equal(score, grade.Score);
         Assert.StartsWith(finding, grade.Findings[0].Plain, StringComparison.Ordinal);
@@ -29,7 +29,7 @@ public sealed class PickedKindTests
     {
         var stops = DrillSamples.Read<FixQuestion>(DrillSamples.Fix.Replace("<= 12", "< 12", StringComparison.Ordinal));
 
-        Assert.Contains("less than 12", stops.Mark("1").Findings[0].Plain, StringComparison.Ordinal);
+        Assert.Contains("less than 12", stops.GradeAnswer("1").Findings[0].Plain, StringComparison.Ordinal);
         Assert.Equal("None of these", stops.RightAnswer.Plain);
     }
 
@@ -70,8 +70,8 @@ public sealed class PickedKindTests
     public void A_prediction_is_right_if_it_says_the_fact(string submitted, string response, double score)
     {
         Assert.Equal(response, _predict.Read(submitted).Response);
-        Assert.Equal(score, _predict.Mark(response).Score);
-        Assert.Contains("6", _predict.Mark(response).Findings[0].Plain, StringComparison.Ordinal);
+        Assert.Equal(score, _predict.GradeAnswer(response).Score);
+        Assert.Contains("6", _predict.GradeAnswer(response).Findings[0].Plain, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -99,8 +99,8 @@ public sealed class PickedKindTests
     public void A_history_is_what_the_checker_says_with_the_contradiction_as_the_reason()
     {
         Assert.Equal("Sequentially consistent, but not linearizable", _history.RightAnswer.Plain);
-        Assert.Equal((1, 0), (_history.Mark("sequential").Score, _history.Mark("linearizable").Score));
-        var reason = _history.Mark("linearizable").Findings[0].Plain;
+        Assert.Equal((1, 0), (_history.GradeAnswer("sequential").Score, _history.GradeAnswer("linearizable").Score));
+        var reason = _history.GradeAnswer("linearizable").Findings[0].Plain;
         Assert.Contains("B: read x, gets 1 (10 to 30); C: read x, gets 0 (40 to 60)", reason, StringComparison.Ordinal);
         Assert.Equal("Linearizable", _history.Describe("linearizable").Plain);
         Assert.NotNull(_history.Read("both").Problem);
@@ -113,6 +113,6 @@ public sealed class PickedKindTests
         var skew = DrillSamples.Read<HistoryQuestion>(
             "kind: history\nasks: anomaly", "```history\nax1 ry / ay1 rx\n```");
 
-        Assert.Equal((1, 0), (skew.Mark("write-skew").Score, skew.Mark("none").Score));
+        Assert.Equal((1, 0), (skew.GradeAnswer("write-skew").Score, skew.GradeAnswer("none").Score));
     }
 }

@@ -49,7 +49,7 @@ public sealed class ResponseProperties
 
         return reading.Problem is null
             && question.Read(response).Response == response
-            && question.Mark(response).Score is >= 0 and <= 1
+            && question.GradeAnswer(response).Score is >= 0 and <= 1
             && question.Describe(response).Plain.Length > 0;
     }
 }

@@ -13,7 +13,7 @@ public sealed class RunKindTests
     [Fact]
     public void Any_run_that_breaks_the_promise_is_right_and_is_compared_with_the_shortest()
     {
-        var grade = _break.Mark(Canonical(_break, DrillSamples.LostUpdate(1, 0, 0, 0)));
+        var grade = _break.GradeAnswer(Canonical(_break, DrillSamples.LostUpdate(1, 0, 0, 0)));
 
         Assert.Equal(1, grade.Score);
         Assert.Equal(
@@ -28,7 +28,7 @@ public sealed class RunKindTests
     [Fact]
     public void A_run_that_breaks_nothing_is_wrong_and_says_so()
     {
-        var grade = _break.Mark(Canonical(_break, DrillSamples.LostUpdate(0, 0, 0, 0)));
+        var grade = _break.GradeAnswer(Canonical(_break, DrillSamples.LostUpdate(0, 0, 0, 0)));
 
         Assert.Equal(0, grade.Score);
         Assert.Equal("After 4 steps, the invariant still holds.", Assert.Single(grade.Findings).Plain);
@@ -68,7 +68,9 @@ public sealed class RunKindTests
 
     [Fact]
     public void An_answer_stored_before_a_setting_was_added_keeps_its_score() => Assert.Equal(
-        1, _break.Mark("1.lost-update.2.1.clients_2~~steps_2~~style_read-then-write~~view_one-schedule.ABAA").Score);
+        1,
+        _break.GradeAnswer(
+            "1.lost-update.2.1.clients_2~~steps_2~~style_read-then-write~~view_one-schedule.ABAA").Score);
 
     [Fact]
     public void A_run_over_the_budget_is_wrong_with_the_counts()
@@ -78,8 +80,8 @@ public sealed class RunKindTests
         var zero = DrillSamples.Read<ScheduleQuestion>(none);
         var run = Canonical(one, Interview.Simulation.Kernel.Runs.RunLink.Write(one.Drill.Search.Run!));
 
-        Assert.Equal(1, one.Mark(run).Score);
-        var grade = zero.Mark(run);
+        Assert.Equal(1, one.GradeAnswer(run).Score);
+        var grade = zero.GradeAnswer(run);
         Assert.Equal(0, grade.Score);
         Assert.Equal("It uses 1 crash; the limit is 1 lost message.", grade.Findings[1].Plain);
     }
@@ -89,25 +91,25 @@ public sealed class RunKindTests
     [InlineData(15, 1)]
     [InlineData(7, 0)]
     public void Settings_are_an_answer_where_they_may_be_set(int pause, double score) =>
-        Assert.Equal(score, _set.Mark(Canonical(_set, DrillSamples.Lease(pause))).Score);
+        Assert.Equal(score, _set.GradeAnswer(Canonical(_set, DrillSamples.Lease(pause))).Score);
 
     [Fact]
     public void A_response_of_older_rules_is_no_longer_right_and_can_still_be_described()
     {
         const string Old = "1.lost-update.0.1..ABAA";
 
-        Assert.Equal(0, _break.Mark(Old).Score);
-        Assert.Contains("version 0", _break.Mark(Old).Findings[0].Plain, StringComparison.Ordinal);
+        Assert.Equal(0, _break.GradeAnswer(Old).Score);
+        Assert.Contains("version 0", _break.GradeAnswer(Old).Findings[0].Plain, StringComparison.Ordinal);
         Assert.NotEmpty(_break.Describe(Old).Plain);
-        Assert.Throws<ArgumentException>(() => _break.Mark("nothing"));
+        Assert.Throws<ArgumentException>(() => _break.GradeAnswer("nothing"));
     }
 
     [Fact]
     public void A_false_claim_is_refuted_by_a_run()
     {
-        Assert.Equal(0, _claim.Mark("holds").Score);
-        Assert.Equal(1, _claim.Mark(Canonical(_claim, DrillSamples.LostUpdate(0, 1, 0, 0))).Score);
-        Assert.Equal(0, _claim.Mark(Canonical(_claim, DrillSamples.LostUpdate(0, 0, 0, 0))).Score);
+        Assert.Equal(0, _claim.GradeAnswer("holds").Score);
+        Assert.Equal(1, _claim.GradeAnswer(Canonical(_claim, DrillSamples.LostUpdate(0, 1, 0, 0))).Score);
+        Assert.Equal(0, _claim.GradeAnswer(Canonical(_claim, DrillSamples.LostUpdate(0, 0, 0, 0))).Score);
         Assert.StartsWith("It is false: ", _claim.RightAnswer.Plain, StringComparison.Ordinal);
     }
 
@@ -118,11 +120,11 @@ public sealed class RunKindTests
             "lost-update", "lost-update?style=atomic-increment", StringComparison.Ordinal));
 
         Assert.Equal("holds", Canonical(atomic, " Holds "));
-        Assert.Equal(1, atomic.Mark("holds").Score);
+        Assert.Equal(1, atomic.GradeAnswer("holds").Score);
         Assert.StartsWith("The claim holds. ", atomic.RightAnswer.Plain, StringComparison.Ordinal);
         var run = DrillSamples.Run(
             "lost-update", "clients=2&steps=2&style=atomic-increment&view=one-schedule", 1, 0);
-        var grade = atomic.Mark(Canonical(atomic, run));
+        var grade = atomic.GradeAnswer(Canonical(atomic, run));
         Assert.Equal(0, grade.Score);
         Assert.StartsWith("The claim holds.", grade.Findings[^1].Plain, StringComparison.Ordinal);
     }

@@ -15,7 +15,7 @@ public sealed class ShareTests
     {
         var question = Bank.Find(id)!;
 
-        Assert.Equal(score, question.Mark(question.Read(typed).Response!).Score);
+        Assert.Equal(score, question.GradeAnswer(question.Read(typed).Response!).Score);
     }
 
     [Fact]

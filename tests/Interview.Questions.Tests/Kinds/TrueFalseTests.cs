@@ -18,10 +18,10 @@ public sealed class TrueFalseTests
     [Fact]
     public void Those_who_judge_wrongly_hear_why()
     {
-        Assert.Equal(1, _claim.Mark("false").Score);
-        Assert.Empty(_claim.Mark("false").Remarks);
+        Assert.Equal(1, _claim.GradeAnswer("false").Score);
+        Assert.Empty(_claim.GradeAnswer("false").Remarks);
 
-        var grade = _claim.Mark("true");
+        var grade = _claim.GradeAnswer("true");
         var remark = Assert.Single(grade.Remarks);
         Assert.Equal(0, grade.Score);
         Assert.Equal("True", remark.About.Plain);

@@ -43,7 +43,7 @@ public sealed class TypedAnswerTests
         var reading = question.ReadStrictly(typed);
 
         Assert.Null(reading.Problem);
-        Assert.Equal(1, question.Mark(reading.Response!).Score);
+        Assert.Equal(1, question.GradeAnswer(reading.Response!).Score);
     }
 
     [Theory]
@@ -88,6 +88,7 @@ public sealed class TypedAnswerTests
         var field = Samples.Read(PartSamples.File($"kind: numeric\nanswer: {key}", $"How much? {precision}"));
         var gap = Samples.Read(PartSamples.File("kind: cloze", "It's {{" + key + "}}. " + precision));
 
-        Assert.All([field, gap], question => Assert.Equal(score, question.Mark(question.Read(typed).Response!).Score));
+        Assert.All(
+            [field, gap], question => Assert.Equal(score, question.GradeAnswer(question.Read(typed).Response!).Score));
     }
 }

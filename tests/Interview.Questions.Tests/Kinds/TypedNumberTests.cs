@@ -28,7 +28,7 @@ public sealed class TypedNumberTests
     {
         var question = Samples.Read(PartSamples.File(PartSamples.Cloze, $"It takes {gap}."));
 
-        Assert.Equal(score, question.Mark(question.Read(typed).Response!).Score);
+        Assert.Equal(score, question.GradeAnswer(question.Read(typed).Response!).Score);
     }
 
     [Theory]
@@ -44,6 +44,6 @@ public sealed class TypedNumberTests
     {
         var question = DrillSamples.Read<PredictQuestion>($"kind: predict\nscenario: {scenario}\nask: {fact}");
 
-        Assert.Equal(score, question.Mark(question.Read(typed).Response!).Score);
+        Assert.Equal(score, question.GradeAnswer(question.Read(typed).Response!).Score);
     }
 }

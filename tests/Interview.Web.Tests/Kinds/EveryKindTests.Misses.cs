@@ -25,7 +25,7 @@ public sealed partial class EveryKindTests
         if (kind == "code")
         {
             // Code is judged outside of a session's tries, and has no partial credit.
-            var grade = question.Mark(question.Read(miss.Response).Response!);
+            var grade = question.GradeAnswer(question.Read(miss.Response).Response!);
             Assert.Equal(miss.Verdict, AnswerVerdict.Of(question, grade.Score, tryIndex: 0).Text);
             Assert.Matches(miss.Feedback, grade.Findings[0].Plain);
             return;

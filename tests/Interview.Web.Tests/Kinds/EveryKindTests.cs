@@ -260,7 +260,7 @@ public sealed partial class EveryKindTests(TeamApp app)
 
         public override ResponseReading Read(string submitted) => new(submitted, Problem: null);
 
-        public override Grade Mark(string response) => new(0, []);
+        public override Grade GradeAnswer(string response) => new(0, []);
 
         public override RichText Describe(string response) => Prompt;
     }

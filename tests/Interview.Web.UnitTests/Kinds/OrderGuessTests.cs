@@ -11,7 +11,7 @@ public sealed class OrderGuessTests
         ShippedContent.Bank.Questions.OfType<OrderQuestion>().Where(question => question.Steps.Length <= 5),
         question => Assert.Equal(
             ListOrders([.. Enumerable.Range(1, question.Steps.Length)])
-                .Average(order => Math.Floor(question.Mark(string.Join(',', order)).Score)),
+                .Average(order => Math.Floor(question.GradeAnswer(string.Join(',', order)).Score)),
             QuestionKinds.Get(question).ComputeGuessChance(question),
             precision: 9));
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Data.Sessions;
-using Interview.Data.Teams.Marking;
+using Interview.Data.Teams.Grading;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Judge;
@@ -97,7 +97,7 @@ public sealed record AttemptItem(
                 return null;
             }
 
-            var grade = Question.Read(Response).Response is { } response ? Question.Mark(response) : null;
+            var grade = Question.Read(Response).Response is { } response ? Question.GradeAnswer(response) : null;
             return Equals(grade?.Score, Score) ? grade : null;
         }
     }
@@ -122,13 +122,13 @@ public sealed record AttemptItem(
     }
 
     /// <summary>Whether reviewers grade this answer. They also decide how much late text is worth.</summary>
-    public bool TakesMarks => HasText && !IsLeftOut && !Rubric.IsEmpty;
+    public bool TakesGrades => HasText && !IsLeftOut && !Rubric.IsEmpty;
 
     /// <summary>The number of additional reviewer grades that the answer needs.</summary>
-    public int MarksMissing { get; init; }
+    public int GradesMissing { get; init; }
 
     /// <summary>Whether two reviewers' grades differ enough to require a third.</summary>
-    public bool NeedsThird => MarksMissing > 0 && Marks.Length == 2;
+    public bool NeedsThird => GradesMissing > 0 && Grades.Length == 2;
 
     /// <summary>The exclusion of its question, or else the correction that scores the answer, or null.</summary>
     public Correction? Correction => IsLeftOut ? History.Corrections[^1] : Scoring.Correction;
@@ -137,7 +137,7 @@ public sealed record AttemptItem(
     public bool IsLeftOut => History.IsLeftOut;
 
     /// <summary>The reviewers' grades.</summary>
-    internal ImmutableArray<ReviewerGrade> Marks { get; init; } = [];
+    internal ImmutableArray<ReviewerGrade> Grades { get; init; } = [];
 
     /// <summary>The slot in the question set that this question fills.</summary>
     internal SetSlot? Slot { get; init; }
@@ -148,5 +148,5 @@ public sealed record AttemptItem(
     private bool HasText => Response is not null || Uncounted is not null;
 
     /// <summary>Returns the grade that a member gave this answer, or null.</summary>
-    internal RubricGrade? FindGradeBy(Guid member) => Marks.FirstOrDefault(grade => grade.Reviewer == member)?.Mark;
+    internal RubricGrade? FindGradeBy(Guid member) => Grades.FirstOrDefault(grade => grade.Reviewer == member)?.Grade;
 }

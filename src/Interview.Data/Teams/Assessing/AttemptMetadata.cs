@@ -16,4 +16,4 @@ internal sealed record AttemptMetadata(
     CandidateRow? Candidate,
     TimeSpan Took,
     bool RanOutOfTime,
-    ImmutableArray<(Guid Reviewer, ImmutableArray<RubricGrade> Marks)> Reviews);
+    ImmutableArray<(Guid Reviewer, ImmutableArray<RubricGrade> Grades)> Reviews);

@@ -37,10 +37,10 @@ internal sealed class GradedAttempt(AttemptMetadata metadata, ImmutableArray<Att
     public bool IsScored { get; } = items.All(item => item.Score is not null);
 
     /// <summary>Whether every answer has all of its required grades.</summary>
-    public bool IsFinal { get; } = items.All(item => item is { Score: not null, MarksMissing: 0 });
+    public bool IsFinal { get; } = items.All(item => item is { Score: not null, GradesMissing: 0 });
 
     /// <summary>Whether any answer needs another grade.</summary>
-    public bool AwaitsGrades { get; } = items.Any(item => item.MarksMissing > 0);
+    public bool AwaitsGrades { get; } = items.Any(item => item.GradesMissing > 0);
 
     /// <summary>The candidate's result, before it's compared with others or anything is hidden.</summary>
     public RankedCandidate Summary => field ??= AttemptScores.Summarize(this);
@@ -61,17 +61,17 @@ internal sealed class GradedAttempt(AttemptMetadata metadata, ImmutableArray<Att
 
     /// <summary>A copy without reviewers' scores, for a member who still has to grade the answers.</summary>
     public GradedAttempt Unreviewed => field ??= new GradedAttempt(
-        Metadata, [.. Items.Select(item => item.TakesMarks ? item with { Score = null } : item)]);
+        Metadata, [.. Items.Select(item => item.TakesGrades ? item with { Score = null } : item)]);
 
     public static CandidateScore SumScores(IEnumerable<AttemptItem> items) =>
         CandidateScore.Sum(items.Select(item => (item.Score, item.Points)));
 
     /// <summary>Returns the answers that need a grade and that the member can still grade.</summary>
-    public IEnumerable<AttemptItem> ListAwaitingGrade(Guid member) => Items.Where(item => item.MarksMissing > 0
+    public IEnumerable<AttemptItem> ListAwaitingGrade(Guid member) => Items.Where(item => item.GradesMissing > 0
         && item.FindGradeBy(member) is null
         && !HasOptedOut(member));
 
     /// <summary>A review without grades means that the member chose not to grade this attempt.</summary>
     private bool HasOptedOut(Guid member) =>
-        Metadata.Reviews.Any(review => review.Reviewer == member && review.Marks.IsEmpty);
+        Metadata.Reviews.Any(review => review.Reviewer == member && review.Grades.IsEmpty);
 }

@@ -227,10 +227,11 @@ public sealed class GradedAttempts(QuestionSnapshots questions, QuestionRevision
                 db.Reviews,
                 candidate => candidate.Id,
                 review => review.CandidateId,
-                (candidate, review) => new { candidate.SessionId, review.ReviewerId, review.Marks })
+                (candidate, review) => new { candidate.SessionId, review.ReviewerId, review.Grades })
             .ToListAsync(cancel);
         var reviews = reviewRows
-            .ToLookup(review => review.SessionId, review => (review.ReviewerId, RubricGrade.Deserialize(review.Marks)));
+            .ToLookup(
+                review => review.SessionId, review => (review.ReviewerId, RubricGrade.Deserialize(review.Grades)));
         return sessions.ConvertAll(session => new AttemptMetadata(
             session.Id,
             session.Deadline,

@@ -3,7 +3,7 @@ using System.Globalization;
 using Interview.Data.Code;
 using Interview.Data.Model;
 using Interview.Data.Sessions;
-using Interview.Data.Teams.Marking;
+using Interview.Data.Teams.Grading;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Teams.Updates;

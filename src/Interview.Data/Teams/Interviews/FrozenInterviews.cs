@@ -1,5 +1,5 @@
 using Interview.Data.Model;
-using Interview.Data.Teams.Marking;
+using Interview.Data.Teams.Grading;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Interviews;

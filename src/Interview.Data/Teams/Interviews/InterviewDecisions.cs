@@ -1,5 +1,5 @@
 using Interview.Data.Model;
-using Interview.Data.Teams.Marking;
+using Interview.Data.Teams.Grading;
 using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Webhooks;

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Interview.Data.Model;
-using Interview.Data.Teams.Marking;
+using Interview.Data.Teams.Grading;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Interviews;

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Interview.Data.Model;
 using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Marking;
+using Interview.Data.Teams.Grading;
 using Interview.Data.Teams.People;
 using Microsoft.EntityFrameworkCore;
 
@@ -79,13 +79,13 @@ public sealed class TestAnswers(GradedAttempts attempts, WrittenAnswers written)
 
     private static TestAnswer ToAnswer(AttemptItem item, bool isBlind)
     {
-        if (isBlind && item.TakesMarks)
+        if (isBlind && item.TakesGrades)
         {
-            return new TestAnswer(item with { Score = null, Marks = [] }, MissedPoint: null);
+            return new TestAnswer(item with { Score = null, Grades = [] }, MissedPoint: null);
         }
 
-        var missed = Enumerable.Range(0, item.Marks.IsEmpty ? 0 : item.Rubric.Length)
-            .Except(item.Marks.SelectMany(grade => grade.Mark.Found));
+        var missed = Enumerable.Range(0, item.Grades.IsEmpty ? 0 : item.Rubric.Length)
+            .Except(item.Grades.SelectMany(grade => grade.Grade.Found));
         return new TestAnswer(item, missed.Select(point => (int?)point).FirstOrDefault());
     }
 

@@ -41,8 +41,8 @@ internal static class MemberMerge
             db.ApiAnswers.Where(row => !db.ApiAnswers.Any(own => own.By == to && own.RequestHash == row.RequestHash)),
             nameof(ApiAnswerRow.By));
         await ReplaceUserId(
-            db.Markers.Where(row => !db.Markers.Any(own => own.MemberId == to && own.AssessmentId == row.AssessmentId)),
-            nameof(MarkerRow.MemberId));
+            db.Graders.Where(row => !db.Graders.Any(own => own.MemberId == to && own.AssessmentId == row.AssessmentId)),
+            nameof(GraderRow.MemberId));
         await ReplaceUserId(
             db.Reviews.Where(row => !db.Reviews.Any(own => own.ReviewerId == to && own.CandidateId == row.CandidateId)),
             nameof(ReviewRow.ReviewerId));

@@ -1,7 +1,7 @@
 using Interview.Data.Emails;
 using Interview.Data.Model;
 using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Marking;
+using Interview.Data.Teams.Grading;
 using Interview.Data.Teams.People;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;

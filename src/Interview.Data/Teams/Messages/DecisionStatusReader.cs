@@ -1,7 +1,7 @@
 using Interview.Data.Emails;
 using Interview.Data.Model;
+using Interview.Data.Teams.Grading;
 using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.Marking;
 using Interview.Data.Teams.People.Table;
 using Interview.Data.Teams.Reports;
 using Microsoft.EntityFrameworkCore;

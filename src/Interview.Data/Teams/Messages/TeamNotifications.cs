@@ -1,7 +1,7 @@
 using Interview.Data.Model;
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Grading;
 using Interview.Data.Teams.Items;
-using Interview.Data.Teams.Marking;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Messages;
@@ -10,7 +10,7 @@ namespace Interview.Data.Teams.Messages;
 internal static class TeamNotifications
 {
     private const NoticeKinds RoutineKinds =
-        NoticeKinds.Finished | NoticeKinds.MarksDue | NoticeKinds.Expired | NoticeKinds.Withdrew;
+        NoticeKinds.Finished | NoticeKinds.GradesDue | NoticeKinds.Expired | NoticeKinds.Withdrew;
 
     /// <summary>How long candidate notifications are batched after an email, since there can be hundreds.</summary>
     private static readonly TimeSpan CandidateDigestInterval = TimeSpan.FromHours(4);
@@ -30,7 +30,7 @@ internal static class TeamNotifications
             Add(db, members, NoticeKinds.Finished, assessment.Id, now);
             var graderIds = await Graders.ListResponsible(db, assessment.Id, CancellationToken.None);
             var graders = members.FindAll(member => graderIds.Contains(member.UserId));
-            Add(db, graders, NoticeKinds.MarksDue, assessment.Id, now);
+            Add(db, graders, NoticeKinds.GradesDue, assessment.Id, now);
             await db.SaveChangesAsync();
         }
     }
@@ -54,11 +54,11 @@ internal static class TeamNotifications
     }
 
     /// <summary>Notifies members of answers to grade, because they were assigned or two reviewers disagree.</summary>
-    public static async Task NotifyGradesDue(TeamContext work, Guid assessment, List<Guid> markers)
+    public static async Task NotifyGradesDue(TeamContext work, Guid assessment, List<Guid> graders)
     {
         var members = await QueryMembers(work.Db, work.TeamId)
-            .Where(row => markers.Contains(row.UserId) && row.UserId != work.User).ToListAsync();
-        Add(work.Db, members, NoticeKinds.MarksDue, assessment, work.Now);
+            .Where(row => graders.Contains(row.UserId) && row.UserId != work.User).ToListAsync();
+        Add(work.Db, members, NoticeKinds.GradesDue, assessment, work.Now);
         await work.Db.SaveChangesAsync();
     }
 

@@ -86,7 +86,7 @@ public sealed record CandidateFileAnswer(string Title, string? Answer, DateTimeO
     public bool IsLeftOut { get; init; }
 
     /// <summary>Each reviewer's grade, without their names.</summary>
-    public ImmutableArray<CandidateFileGrade> Marks { get; init; } = [];
+    public ImmutableArray<CandidateFileGrade> Grades { get; init; } = [];
 }
 
 /// <summary>A reviewer's grade in a candidate's data export.</summary>

@@ -62,21 +62,21 @@ internal sealed record CandidateFileView(bool NamesMembers, IReadOnlySet<string>
             && (HasReserved || !QuestionIds.IsReserved(item.Question.Id));
         var showsQuestion = canDisclose && HasQuestions;
         var showsGrades = JudgedUntil is not null;
-        var showsScore = showsQuestion || (showsGrades && (canDisclose || item.TakesMarks));
+        var showsScore = showsQuestion || (showsGrades && (canDisclose || item.TakesGrades));
         return new CandidateFileAnswer(item.Question.Title, DescribeResponse(item), savedAt, item.Took)
         {
             Uncounted = item.Uncounted?.Text ?? item.FailedCode,
             Question = showsQuestion ? (item.Question.Prompt.Plain, item.CorrectAnswer.Plain) : null,
             Score = showsScore && item.Score is { } score ? (score * item.Points, item.Points) : null,
             IsLeftOut = item.IsLeftOut,
-            Marks = showsGrades ? [.. item.Marks.Select(grade => ToFiledGrade(grade.Mark))] : [],
+            Grades = showsGrades ? [.. item.Grades.Select(grade => ToFiledGrade(grade.Grade))] : [],
         };
 
-        CandidateFileGrade ToFiledGrade(RubricGrade mark) => new(
-            mark.Found.Length,
+        CandidateFileGrade ToFiledGrade(RubricGrade givenGrade) => new(
+            givenGrade.Found.Length,
             item.Rubric.Length,
-            showsQuestion ? [.. mark.Found.Order().Select(point => item.Rubric[point].Plain)] : [],
-            mark.Comment);
+            showsQuestion ? [.. givenGrade.Found.Order().Select(point => item.Rubric[point].Plain)] : [],
+            givenGrade.Comment);
     }
 
     private static string? DescribeResponse(AttemptItem item)

@@ -1,8 +1,8 @@
 using Interview.Data.Model;
 using Interview.Data.Outages;
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Grading;
 using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.Marking;
 using Interview.Data.Teams.People;
 using Interview.Data.Teams.Reports;
 using Microsoft.EntityFrameworkCore;

@@ -49,6 +49,6 @@ internal sealed record ScoredAnswer(Question Question, string? Response, double 
         }
 
         var mapped = ResponseMapper.Map(Response, Question, variant, pairs);
-        return mapped is null ? null : new ScoredAnswer(variant, mapped, variant.Mark(mapped).Score);
+        return mapped is null ? null : new ScoredAnswer(variant, mapped, variant.GradeAnswer(mapped).Score);
     }
 }

@@ -12,7 +12,7 @@ public sealed record AssessmentOverview(
     ImmutableArray<RankedCandidate> Ranking, AssessmentStatistics Statistics, ScoreScale Scale, TrialGroup Trial)
 {
     /// <summary>Whether the current user is a grader in a team where several members can grade.</summary>
-    public bool Marks { get; init; }
+    public bool IsGrader { get; init; }
 
     /// <summary>The number of answers that the current user could grade now.</summary>
     public int Waiting { get; init; }

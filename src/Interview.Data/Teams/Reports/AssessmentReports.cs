@@ -1,7 +1,7 @@
 using Interview.Data.Model;
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Grading;
 using Interview.Data.Teams.Items;
-using Interview.Data.Teams.Marking;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Reports;
@@ -106,7 +106,7 @@ public sealed class AssessmentReports(
             .Select(row => new Evidence(row.At, row.Kind, row.Size))
             .ToListAsync(cancel);
         var allReviews = reviews.Select(
-            review => new Review(review.By, RubricGrade.Deserialize(review.Row.Marks), review.Row.Comment));
+            review => new Review(review.By, RubricGrade.Deserialize(review.Row.Grades), review.Row.Comment));
         return new CandidateReport(
             board.Rank(attempt),
             redacted.Items,

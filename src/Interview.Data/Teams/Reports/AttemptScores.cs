@@ -32,7 +32,7 @@ internal static class AttemptScores
             Answers = attempt.Items.Count(item => item.Response is not null),
             HasWithdrawn = row.Name is null,
             ReopenedMinutes = row.ReopenedMinutes,
-            ReviewsMissing = attempt.Items.Max(item => item.MarksMissing),
+            ReviewsMissing = attempt.Items.Max(item => item.GradesMissing),
             Took = attempt.Metadata.Took,
             RanOutOfTime = attempt.Metadata.RanOutOfTime,
         };

@@ -18,7 +18,8 @@ internal sealed record AttemptVersion(
     public static AttemptVersion Of(GradedAttempt attempt)
     {
         var row = attempt.Candidate;
-        var reviews = attempt.Metadata.Reviews.Select(review => (review.Reviewer, RubricGrade.Serialize(review.Marks)));
+        var reviews = attempt.Metadata.Reviews.Select(
+            review => (review.Reviewer, RubricGrade.Serialize(review.Grades)));
         return new(attempt.Session, row?.Name, row?.Email, row?.ExternalId, row?.Decision, row?.SentDecision)
         {
             Grades = FormatGrades(reviews),
@@ -43,11 +44,11 @@ internal sealed record AttemptVersion(
             from candidate in db.Candidates
             join review in db.Reviews on candidate.Id equals review.CandidateId
             where candidate.AssessmentId == assessment
-            select new { candidate.SessionId, review.ReviewerId, review.Marks }).ToListAsync(cancel);
-        var grades = reviews.ToLookup(review => review.SessionId, review => (review.ReviewerId, review.Marks));
+            select new { candidate.SessionId, review.ReviewerId, review.Grades }).ToListAsync(cancel);
+        var grades = reviews.ToLookup(review => review.SessionId, review => (review.ReviewerId, review.Grades));
         return versions.ConvertAll(version => version with { Grades = FormatGrades(grades[version.Session]) });
     }
 
-    private static string FormatGrades(IEnumerable<(Guid Reviewer, string Marks)> reviews) =>
+    private static string FormatGrades(IEnumerable<(Guid Reviewer, string Grades)> reviews) =>
         string.Concat(reviews.OrderBy(review => review.Reviewer));
 }

@@ -11,7 +11,7 @@ namespace Interview.Data.Teams.Reports;
 /// <param name="Topics">The scores by the slug of the topic.</param>
 /// <param name="Levels">The scores by level.</param>
 /// <param name="Evidence">The other events recorded during the attempt, in order.</param>
-/// <param name="CanMark">Whether the current user is a grader with answers left to grade in this attempt.</param>
+/// <param name="CanGrade">Whether the current user is a grader with answers left to grade in this attempt.</param>
 /// <param name="Reviews">The members' reviews; empty while the current user still has answers to grade.</param>
 public sealed record CandidateReport(
     RankedCandidate Candidate,
@@ -19,7 +19,7 @@ public sealed record CandidateReport(
     ImmutableArray<(string Topic, Tally Tally)> Topics,
     ImmutableArray<(int Level, Tally Tally)> Levels,
     ImmutableArray<Evidence> Evidence,
-    bool CanMark,
+    bool CanGrade,
     ImmutableArray<Review> Reviews)
 {
     /// <summary>The passing score and margin of error.</summary>
@@ -37,6 +37,6 @@ public sealed record Evidence(DateTimeOffset At, EvidenceKind Kind, int Size)
 
 /// <summary>A member's grades and comment for a candidate's attempt.</summary>
 /// <param name="By">The member's email address, or null if the account was deleted.</param>
-/// <param name="Marks">The grades; empty if the member chose only to read.</param>
+/// <param name="Grades">The grades; empty if the member chose only to read.</param>
 /// <param name="Comment">The member's comment; may be empty.</param>
-public sealed record Review(string? By, ImmutableArray<RubricGrade> Marks, string Comment);
+public sealed record Review(string? By, ImmutableArray<RubricGrade> Grades, string Comment);

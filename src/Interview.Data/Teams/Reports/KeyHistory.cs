@@ -91,7 +91,7 @@ internal sealed record KeyHistory(
     /// <summary>Lists the indexes of a single-choice text's options that get full credit.</summary>
     public IEnumerable<int> ListCorrectOptions(SingleChoiceQuestion text) =>
         from index in Enumerable.Range(0, text.OptionCount)
-        let answer = new ScoredAnswer(text, $"{index}", text.Mark($"{index}").Score)
+        let answer = new ScoredAnswer(text, $"{index}", text.GradeAnswer($"{index}").Score)
         where Score(answer, reread: null).Result.Score > 0
         select index;
 

@@ -32,5 +32,5 @@ public sealed record RubricGrade([property: JsonPropertyName("Place")] int Place
     internal static ImmutableArray<RubricGrade> Deserialize(string json) =>
         JsonSerializer.Deserialize<ImmutableArray<RubricGrade>>(json);
 
-    internal static string Serialize(IEnumerable<RubricGrade> marks) => JsonSerializer.Serialize(marks);
+    internal static string Serialize(IEnumerable<RubricGrade> grades) => JsonSerializer.Serialize(grades);
 }

@@ -1,8 +1,8 @@
 using Interview.Data.Model;
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Grading;
 using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Lines;
-using Interview.Data.Teams.Marking;
 using Interview.Practice.Hiring;
 using Interview.Practice.Scoring;
 
@@ -61,9 +61,9 @@ internal sealed class Scoreboard
 
     public AssessmentOverview Overview => new([.. Ranking], Statistics, Scale, Cohort.Trial)
     {
-        Marks = _isBlindGrader,
+        IsGrader = _isBlindGrader,
         Waiting = _reader.Role.Allows(TeamRight.Review) ? Cohort.CountAwaitingGrade(_reader.User) : 0,
-        Unfinished = Cohort.AwaitingGrades.Sum(attempt => attempt.Items.Count(item => item.MarksMissing > 0)),
+        Unfinished = Cohort.AwaitingGrades.Sum(attempt => attempt.Items.Count(item => item.GradesMissing > 0)),
         Disputed = Cohort.AwaitingGrades.Sum(attempt => attempt.Items.Count(item => item.NeedsThird)),
     };
 

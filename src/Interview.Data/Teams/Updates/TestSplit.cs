@@ -20,8 +20,8 @@ internal static class TestSplit
                 .SetProperty(row => row.OpenKeyHash, (string?)null));
         var terms = test.Terms with { OpensAt = test.Terms.OpensAt > work.Now ? test.Terms.OpensAt : work.Now };
         work.Db.Assessments.Add(test with { Id = id, Terms = terms, PassingScore = null, DeletionWarnedOf = null });
-        var graders = await work.Db.Markers.Where(row => row.AssessmentId == test.Id).ToListAsync();
-        work.Db.Markers.AddRange(graders.Select(row => row with { AssessmentId = id }));
+        var graders = await work.Db.Graders.Where(row => row.AssessmentId == test.Id).ToListAsync();
+        work.Db.Graders.AddRange(graders.Select(row => row with { AssessmentId = id }));
         await work.Db.SaveChangesAsync();
         await InvitationStore.MoveUnstarted(work.Db, test.Id, id);
         await UpdateViewers(work, test.Id, visible => visible.Append(id));

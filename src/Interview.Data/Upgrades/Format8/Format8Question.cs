@@ -129,5 +129,5 @@ internal sealed record Format8Question(
         from text in Updates.Select(update => update.Text).Prepend(Original)
         where text is SingleChoiceQuestion { Family: null }
         from index in Enumerable.Range(0, text.OptionCount)
-        select (new ScoredAnswer(text, $"{index}", text.Mark($"{index}").Score), (string?)null);
+        select (new ScoredAnswer(text, $"{index}", text.GradeAnswer($"{index}").Score), (string?)null);
 }

@@ -71,7 +71,7 @@ internal sealed record Format8Scoring(
     }
 
     private ScoredAnswer AfterRereading =>
-        Reread is null ? Saved : Saved with { Response = Reread, Score = Saved.Question.Mark(Reread).Score };
+        Reread is null ? Saved : Saved with { Response = Reread, Score = Saved.Question.GradeAnswer(Reread).Score };
 
     /// <summary>Returns an answer's score, and whether the team has to review it.</summary>
     public static (double Score, bool IsMisscored) Score(Format8Question question, ScoredAnswer asked, string? reread)
@@ -170,7 +170,7 @@ internal sealed record Format8Scoring(
         }
 
         var mapped = ResponseMapper.Map(RepeatUnit(response, asked.Question, variant), asked.Question, variant, pairs);
-        return mapped is null ? before : new ScoredAnswer(variant, mapped, variant.Mark(mapped).Score);
+        return mapped is null ? before : new ScoredAnswer(variant, mapped, variant.GradeAnswer(mapped).Score);
     }
 
     private ScoredAnswer ScoreByPosition(Question variant)
@@ -180,6 +180,6 @@ internal sealed record Format8Scoring(
             return Saved with { Question = variant };
         }
 
-        return new ScoredAnswer(variant, Saved.Response, variant.Mark(readable).Score);
+        return new ScoredAnswer(variant, Saved.Response, variant.GradeAnswer(readable).Score);
     }
 }

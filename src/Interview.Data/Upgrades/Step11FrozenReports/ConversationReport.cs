@@ -62,7 +62,7 @@ internal sealed class ConversationReport(OldMock oldMock)
             [.. stages.ListGraded()],
             ImmutableDictionary<MockDocument, DocumentText>.Empty);
         var (headline, basis) = ReportVerdict.Compute(report);
-        if (report.Marked.Count == 0)
+        if (report.Graded.Count == 0)
         {
             return ("Not graded", []);
         }

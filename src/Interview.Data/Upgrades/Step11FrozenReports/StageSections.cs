@@ -70,7 +70,7 @@ internal sealed class StageSections(OldMock oldMock, MockReview? review)
 
         var time = $"{stage.Taken.TotalMinutes:0} of {stage.Planned.TotalMinutes:0} min";
         lines.Add(new FrozenLine("Time", stage.Taken == TimeSpan.Zero ? "Not reached" : time));
-        var points = review?.ComputeScore(number) ?? stage.Marked;
+        var points = review?.ComputeScore(number) ?? stage.Graded;
         var score = points.Count > 0 ? $"{ReportVerdict.FormatScore(points)} points" : "";
         return new FrozenSection(stage.Stage.Title, score, [.. lines]);
     }

@@ -65,7 +65,7 @@ public sealed record ClaimQuestion : DrillQuestion
     }
 
     /// <inheritdoc/>
-    public override Grade Mark(string response)
+    public override Grade GradeAnswer(string response)
     {
         var isClaimTrue = Drill.IsTrue;
         if (response == Holds)

@@ -69,7 +69,7 @@ public sealed record ClozeQuestion : Question
     }
 
     /// <inheritdoc/>
-    public override Grade Mark(string response)
+    public override Grade GradeAnswer(string response)
     {
         RequireCanonical(response);
         var right = Gaps.Zip(response.Split(Separator)).Count(gap => gap.First.Takes(gap.Second));

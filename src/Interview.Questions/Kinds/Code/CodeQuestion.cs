@@ -112,7 +112,7 @@ public sealed record CodeQuestion : Question
 
     /// <inheritdoc/>
     /// <remarks>It judges the code, which takes up to a few seconds.</remarks>
-    public override Grade Mark(string response)
+    public override Grade GradeAnswer(string response)
     {
         RequireCanonical(response);
         var judgment = Judge(response);

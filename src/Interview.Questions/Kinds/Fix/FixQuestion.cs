@@ -63,7 +63,7 @@ public sealed record FixQuestion : DrillQuestion
     }
 
     /// <inheritdoc/>
-    public override Grade Mark(string response)
+    public override Grade GradeAnswer(string response)
     {
         var picked = GetPicked(response);
         var judgment = Drill.Judge(picked);
@@ -93,7 +93,7 @@ public sealed record FixQuestion : DrillQuestion
         var broken = Drill.Judge(GetPicked(response)).Broken
             .Select(verdict => RichText.Of(Phrases.Replace(DescribeUnmet(verdict.Invariant.Text))))
             .ToImmutableArray();
-        return broken.IsEmpty ? Mark(response).Findings : broken;
+        return broken.IsEmpty ? GradeAnswer(response).Findings : broken;
     }
 
     /// <summary>The link of the scenario with the chosen mitigations switched on.</summary>

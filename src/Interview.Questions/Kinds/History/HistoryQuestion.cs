@@ -53,7 +53,7 @@ public sealed record HistoryQuestion : DrillQuestion
     }
 
     /// <inheritdoc/>
-    public override Grade Mark(string response)
+    public override Grade GradeAnswer(string response)
     {
         RequireCanonical(response);
         return Grade.Of(IsRight(response) ? 1 : 0, Drill.Finding.Reasons);

@@ -59,7 +59,7 @@ public sealed record MatchQuestion : Question
     }
 
     /// <inheritdoc/>
-    public override Grade Mark(string response)
+    public override Grade GradeAnswer(string response)
     {
         var chosen = ParseChosen(response);
         var wrong = Rows.Where((row, index) => row.Partner != chosen[index]).ToList();

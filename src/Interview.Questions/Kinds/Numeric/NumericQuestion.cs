@@ -95,7 +95,7 @@ public sealed record NumericQuestion : Question
     }
 
     /// <inheritdoc/>
-    public override Grade Mark(string response)
+    public override Grade GradeAnswer(string response)
     {
         var value = Value(response);
         if (IsRight(value))

@@ -81,7 +81,8 @@ public sealed record OpenQuestion : Question
     }
 
     /// <inheritdoc/>
-    public override Grade Mark(string response) => new((double)ParseParts(response).Found.Length / Rubric.Length, []);
+    public override Grade GradeAnswer(string response) =>
+        new((double)ParseParts(response).Found.Length / Rubric.Length, []);
 
     /// <inheritdoc/>
     public override RichText Describe(string response)

@@ -79,7 +79,7 @@ public sealed record OrderQuestion : Question
     }
 
     /// <inheritdoc/>
-    public override Grade Mark(string response)
+    public override Grade GradeAnswer(string response)
     {
         var remarks =
             from step in Misplaced(response).Select(step => Steps[step])

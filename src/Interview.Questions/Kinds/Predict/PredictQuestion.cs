@@ -65,7 +65,7 @@ public sealed record PredictQuestion : DrillQuestion
     }
 
     /// <inheritdoc/>
-    public override Grade Mark(string response)
+    public override Grade GradeAnswer(string response)
     {
         RequireCanonical(response);
         var answer = Drill.Answer;

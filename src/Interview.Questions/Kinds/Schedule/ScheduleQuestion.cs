@@ -40,7 +40,7 @@ public sealed record ScheduleQuestion : DrillQuestion
     public override ResponseReading Read(string submitted) => RunResponse.Read(Drill, submitted);
 
     /// <inheritdoc/>
-    public override Grade Mark(string response) => RunGrader.GradeRun(Drill, RunResponse.Run(response), Phrases);
+    public override Grade GradeAnswer(string response) => RunGrader.GradeRun(Drill, RunResponse.Run(response), Phrases);
 
     /// <inheritdoc/>
     public override RichText Describe(string response) =>

@@ -56,7 +56,7 @@ public sealed record TrueFalseQuestion : Question
     }
 
     /// <inheritdoc/>
-    public override Grade Mark(string response)
+    public override Grade GradeAnswer(string response)
     {
         RequireCanonical(response);
         var rightResponse = Answer ? True : False;

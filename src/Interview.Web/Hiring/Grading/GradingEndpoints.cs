@@ -1,5 +1,5 @@
 using Interview.Data.Teams;
-using Interview.Data.Teams.Marking;
+using Interview.Data.Teams.Grading;
 using Interview.Data.Teams.Reports;
 using Interview.Web.Shared;
 using Interview.Web.Shared.Errors;
@@ -20,19 +20,19 @@ internal static class GradingEndpoints
     private static async Task<IResult> SaveGrade(
         Guid teamId, Guid assessment, [AsParameters] GradeInput input, BlindGrading grading, HttpContext context)
     {
-        if (!Guid.TryParse(input.Attempt, out var attempt) || input.ToGrade() is not { } mark)
+        if (!Guid.TryParse(input.Attempt, out var attempt) || input.ToGrade() is not { } grade)
         {
             return TypedResults.NotFound();
         }
 
-        if (mark.Comment?.Length > RubricGrade.MaxCommentLength)
+        if (grade.Comment?.Length > RubricGrade.MaxCommentLength)
         {
-            return new RefusalResult(TeamRefusals.DescribeForTeam(TeamOutcome.CommentTooLong), mark.Comment);
+            return new RefusalResult(TeamRefusals.DescribeForTeam(TeamOutcome.CommentTooLong), grade.Comment);
         }
 
         var next =
             $"{GetAssessmentUrl(teamId, assessment)}/mark?question={Uri.EscapeDataString(input.Question ?? "")}";
-        var outcome = await grading.SaveGrade(context.GetMemberId(), teamId, assessment, attempt, mark);
+        var outcome = await grading.SaveGrade(context.GetMemberId(), teamId, assessment, attempt, grade);
         if (outcome is TeamOutcome.GradeNotNeeded or TeamOutcome.InvalidGrades)
         {
             return TypedResults.LocalRedirect($"{next}&late=yes");
@@ -45,7 +45,7 @@ internal static class GradingEndpoints
         Guid teamId,
         Guid assessment,
         [FromForm] string? member,
-        [FromForm] string? marks,
+        [FromForm(Name = "marks")] string? grades,
         GradingTeams teams,
         HttpContext context)
     {
@@ -54,7 +54,7 @@ internal static class GradingEndpoints
             return TypedResults.NotFound();
         }
 
-        var outcome = await teams.SetGrader(context.GetMemberId(), teamId, assessment, grader, marks == "on");
+        var outcome = await teams.SetGrader(context.GetMemberId(), teamId, assessment, grader, grades == "on");
         return outcome.RedirectOrNotFound($"{GetAssessmentUrl(teamId, assessment)}/marking");
     }
 

@@ -135,7 +135,7 @@ internal static class CandidateFileText
             yield return ("Points", FormatPoints(score));
         }
 
-        foreach (var (index, grade) in answer.Marks.Index())
+        foreach (var (index, grade) in answer.Grades.Index())
         {
             yield return ($"Reviewer {index + 1}", DescribeGrade(grade));
         }

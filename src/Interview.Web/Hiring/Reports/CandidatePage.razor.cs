@@ -173,7 +173,7 @@ public sealed partial class CandidatePage
     {
         // An interview's date could tell a grader whose answers these are.
         var interviews = await Scorecards.List(User, Id, new(Candidates: records)) ?? [];
-        _liveInterviews = [.. interviews.Where(interview => interview.IsOnPanel || _report?.CanMark != true)];
+        _liveInterviews = [.. interviews.Where(interview => interview.IsOnPanel || _report?.CanGrade != true)];
     }
 
     /// <summary>An update can move an invitation to the assessment that replaced the one in the URL.</summary>

@@ -67,7 +67,7 @@ public sealed record ScoringIssue(string Title, string Reason, string Page)
     private static IEnumerable<ScoringIssue> ListGradingIssues(AssessmentOverview overview)
     {
         // The member's own grading comes first, and has a button beside the page's heading.
-        if (overview.Waiting > 0 && (overview.Marks || overview.HasSingleGrader))
+        if (overview.Waiting > 0 && (overview.IsGrader || overview.HasSingleGrader))
         {
             yield break;
         }

@@ -48,7 +48,7 @@ internal sealed class MockReportBuilder(
         var times = MockTimes.Compute(session, time.GetUtcNow());
         var suggestions = analyses.Get(session, documents).GetSuggestions(state);
         var eventsByStage = GroupByStage(session.Events);
-        var marks = MockGrades.Of(session);
+        var grades = MockGrades.Of(session);
         return new MockReport(mock, session, times.Total, [.. mock.Stages.Select(BuildStage)], documents);
 
         ReportedStage BuildStage(MockStage stage, int number) => new(
@@ -63,12 +63,12 @@ internal sealed class MockReportBuilder(
         ReportedPoint BuildPoint(MockPlace place, RichText text) => new(
             place,
             text,
-            marks.GetGrade(MockRole.Candidate, place),
-            marks.GetGrade(MockRole.Interviewer, place),
-            marks.GetEvidence(MockRole.Interviewer, place),
+            grades.GetGrade(MockRole.Candidate, place),
+            grades.GetGrade(MockRole.Interviewer, place),
+            grades.GetEvidence(MockRole.Interviewer, place),
             suggestions[place.Stage][place.Number].Passage)
         {
-            DefaultGrade = marks.DefaultGrade,
+            DefaultGrade = grades.DefaultGrade,
         };
     }
 

@@ -54,8 +54,8 @@ internal static class MockReportEndpoints
             return TypedResults.NotFound();
         }
 
-        var mark = new NewMockEvent(session.Role, MockEventKind.Marked, $"{point} {grade}");
-        var outcome = await sessions.Add(user, id, _ => [mark]);
+        var givenGrade = new NewMockEvent(session.Role, MockEventKind.Marked, $"{point} {grade}");
+        var outcome = await sessions.Add(user, id, _ => [givenGrade]);
         return outcome == MockOutcome.Succeeded
             ? TypedResults.LocalRedirect($"{GetUrl(id)}#{StageIds.GetSlug(mock.Stages[point.Stage])}")
             : MockRefusals.ToConflict(outcome);

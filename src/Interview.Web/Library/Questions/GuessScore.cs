@@ -38,7 +38,9 @@ internal static class GuessScore
         var picked = ListOptionIndexes(question, isRight: true)
             .Take(right)
             .Concat(ListOptionIndexes(question, isRight: false).Take(wrong));
-        return question.Read(string.Join(',', picked)).Response is { } response ? question.Mark(response).Score : 0;
+        return question.Read(string.Join(',', picked)).Response is { } response
+            ? question.GradeAnswer(response).Score
+            : 0;
     }
 
     private static IEnumerable<int> ListOptionIndexes(ChoiceQuestion question, bool isRight) =>

@@ -64,7 +64,7 @@ internal sealed class OfflineAnswerKey(SessionItem item)
             tried = tried.WithTry(response, default);
         }
 
-        var verdict = AnswerVerdict.Of(question, question.Mark(response).Score, tryIndex);
+        var verdict = AnswerVerdict.Of(question, question.GradeAnswer(response).Score, tryIndex);
         return new Outcome(verdict.State, verdict.Text, CanRetry: !tried.IsSettled);
     }
 

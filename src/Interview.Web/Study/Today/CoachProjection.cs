@@ -146,7 +146,8 @@ internal sealed class CoachProjection(QuestionBank bank, SpokenQuestions spoken,
             return null;
         }
 
-        return question.Mark(response).Remarks.Select(remark => remark.Misconception).OfType<string>().FirstOrDefault();
+        return question.GradeAnswer(response).Remarks.Select(remark => remark.Misconception).OfType<string>()
+            .FirstOrDefault();
     }
 
     /// <summary>Whether an answer was said aloud, or solved a coding exercise.</summary>

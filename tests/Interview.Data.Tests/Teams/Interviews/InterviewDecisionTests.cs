@@ -1,8 +1,8 @@
 using Interview.Data.Emails;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Grading;
 using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.Marking;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.People;

@@ -125,7 +125,7 @@ public abstract class TestInterviewTests(Database database)
         var blind = (await GetKit(_team.Reviewer, interview))!.Answers[0];
 
         Assert.Equal((Written, null, null), (blind.Item.Response, blind.Item.Score, blind.MissedPoint));
-        Assert.Empty(blind.Item.Marks);
+        Assert.Empty(blind.Item.Grades);
         Assert.Equal(1, (await GetKit(_team.Owner, interview))!.Answers[0].MissedPoint);
     }
 

@@ -2,9 +2,9 @@ using Interview.Data.Crash;
 using Interview.Data.Emails;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Grading;
 using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Keys;
-using Interview.Data.Teams.Marking;
 using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
@@ -59,13 +59,13 @@ public abstract class NewsTests(Database database)
     {
         var (team, assessment) = await Assessment();
         await Finishes(team, assessment);
-        var first = await ListNotified(team, NoticeKinds.MarksDue);
+        var first = await ListNotified(team, NoticeKinds.GradesDue);
 
         await database.Services.GetRequiredService<GradingTeams>()
             .SetGrader(team.Owner, team.Id, assessment, team.Curator, isWanted: true, Cancel);
 
         Assert.Equal(["Reviewer 1"], first);
-        Assert.Equal(["Curator 1"], await ListNotified(team, NoticeKinds.MarksDue));
+        Assert.Equal(["Curator 1"], await ListNotified(team, NoticeKinds.GradesDue));
     }
 
     [Fact]

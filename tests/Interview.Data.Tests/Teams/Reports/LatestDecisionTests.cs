@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using Interview.Data.Teams;
+using Interview.Data.Teams.Grading;
 using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.Marking;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.People;

@@ -58,11 +58,11 @@ public abstract class ReportTests
         var after = await Report(team, team.Reviewer, attempt);
 
         Assert.Null(before.Candidate.Name);
-        Assert.Equal((1.0, true), (before.Candidate.Points, before.CanMark));
+        Assert.Equal((1.0, true), (before.Candidate.Points, before.CanGrade));
         Assert.Empty(before.Reviews);
         Assert.Equal((null, 1.0), (shared.Name, shared.Points));
         Assert.Equal((null, 1.0), (outside.Name, outside.Points));
-        Assert.Equal(("Some Name", 1.5, false), (after.Candidate.Name, after.Candidate.Points, after.CanMark));
+        Assert.Equal(("Some Name", 1.5, false), (after.Candidate.Name, after.Candidate.Points, after.CanGrade));
         Assert.Equal(2, after.Reviews.Length);
     }
 

@@ -339,7 +339,7 @@ public abstract class ResultCacheTests(Database database)
             board.Cohort.Attempts.SelectMany(attempt => attempt.Items);
 
         static object Summarize(AttemptItem item) =>
-            (item.Section, item.Points, item.Score, item.Response, item.MarksMissing, item.IsLeftOut);
+            (item.Section, item.Points, item.Score, item.Response, item.GradesMissing, item.IsLeftOut);
     }
 
     private static Task<Scoreboard> Load(ScriptedRound round, CohortCache cache, Guid reader) =>

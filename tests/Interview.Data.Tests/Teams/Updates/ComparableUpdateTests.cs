@@ -1,7 +1,7 @@
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Grading;
 using Interview.Data.Teams.Lines;
-using Interview.Data.Teams.Marking;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;

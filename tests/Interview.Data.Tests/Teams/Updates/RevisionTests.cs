@@ -1,7 +1,7 @@
+using Interview.Data.Teams.Grading;
 using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Leaks;
-using Interview.Data.Teams.Marking;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;

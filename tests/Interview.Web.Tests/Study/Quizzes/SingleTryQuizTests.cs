@@ -19,7 +19,8 @@ public sealed class SingleTryQuizTests(App app)
             "UPDATE sessions SET mode = 'Practice' WHERE id = $id RETURNING user_id", ("$id", id)))!);
         var session = await app.Services.GetRequiredService<QuizSessions>().Find(user, id, cancel);
         var item = session!.Items.First(
-            item => item.Question.Mark("1").Score == 0 && TryRules.AllowsRetry(item.Question, "1", tryNumber: 1));
+            item =>
+                item.Question.GradeAnswer("1").Score == 0 && TryRules.AllowsRetry(item.Question, "1", tryNumber: 1));
 
         var missed = item.WithAnswer(new GivenAnswer(1, "1", Score: 0, Confidence: null, default), isSettled: true);
 

@@ -19,7 +19,7 @@ public sealed class PartInputTests : BunitContext
     public void Steps_never_start_in_a_correct_order() => Assert.All(Enumerable.Range(0, 100), seed =>
     {
         var untouched = OptionPositions.ToSubmission(Order, OptionOrder.For(Order, (ulong)seed), "1,2,3,4");
-        Assert.NotEqual(1, Order.Mark(untouched).Score);
+        Assert.NotEqual(1, Order.GradeAnswer(untouched).Score);
     });
 
     [Fact]

@@ -1,6 +1,6 @@
 using Interview.Data.Sessions;
 using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Marking;
+using Interview.Data.Teams.Grading;
 using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.People;
 using Interview.Data.Teams.Reports;

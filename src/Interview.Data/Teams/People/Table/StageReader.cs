@@ -1,7 +1,7 @@
 using Interview.Data.Model;
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Grading;
 using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.Marking;
 using Interview.Data.Teams.Reports;
 using Microsoft.EntityFrameworkCore;
 

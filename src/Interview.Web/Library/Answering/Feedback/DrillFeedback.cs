@@ -37,7 +37,7 @@ internal static class DrillFeedback
     /// <summary>Keeps only what's about the learner's own wrong answer, which the author's reason can't know.</summary>
     private static ImmutableArray<RichText> Summarize(DrillQuestion drill, string? response)
     {
-        if (response is null || drill.Mark(response) is not { Score: < 1 } grade)
+        if (response is null || drill.GradeAnswer(response) is not { Score: < 1 } grade)
         {
             return [];
         }

@@ -64,7 +64,7 @@ internal sealed class FeedbackTabs(QuestionCardState card)
 
     private FeedbackTab CreateForOption(MarkedOption option, IReadOnlyList<AnswerTab> runs)
     {
-        var grade = Question.Mark(option.Option.Response);
+        var grade = Question.GradeAnswer(option.Option.Response);
         var run = runs.FirstOrDefault(run => run.Response is null || run.Response == option.Option.Response);
         var hasOwnReason = grade.Remarks.Any(remark => remark.Feedback.Plain.Length > 0);
         var wasChosen = option.Try >= 0;
@@ -127,7 +127,7 @@ internal sealed class FeedbackTabs(QuestionCardState card)
 
         // Code can't be graded on the spot, and neither can a question that's no longer readable.
         var canGrade = Question is not CodeQuestion && card.Item.CanBeAnswered;
-        var score = canGrade ? Question.Mark(card.Tries[tryIndex]).Score : stored.Score;
+        var score = canGrade ? Question.GradeAnswer(card.Tries[tryIndex]).Score : stored.Score;
 
         // Stored points never change, but earlier releases accepted fewer ways to type a number.
         if (tryIndex == 0 && score >= 1 && card.Item.WasMissed && TypedAnswers.IsTyped(Question))
@@ -160,7 +160,7 @@ internal sealed class FeedbackTabs(QuestionCardState card)
     private FeedbackTab CreateForAnswer(AnswerTab? run)
     {
         var canGrade = card.OpenTry >= 0 && Question is not CodeQuestion;
-        var grade = canGrade ? Question.Mark(card.Tries[card.OpenTry]) : null;
+        var grade = canGrade ? Question.GradeAnswer(card.Tries[card.OpenTry]) : null;
         var isExact = grade is { Score: >= 1 } && Question is not NumericQuestion;
         var hasOwnSolution = Question is OpenQuestion or CodeQuestion;
         var isAnswerRedundant = isExact || hasOwnSolution;

@@ -120,7 +120,7 @@ internal sealed class RandomSessionPlayer(IServiceProvider services, Guid user, 
         var result = await _sessions.Answer(
             new Submission(user, session.Id, item.Index, attempt, response, Confidence: null), Cancel);
         Assert.True(result.Outcome == AnswerOutcome.Saved, $"{item.Question.Id}: {result.Outcome}. {result.Problem}");
-        return item.Question.Mark(result.Answer!.Response).Score;
+        return item.Question.GradeAnswer(result.Answer!.Response).Score;
     }
 
     private async Task Reveal(Guid session, int index)

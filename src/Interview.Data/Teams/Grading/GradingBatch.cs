@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Reports;
 
-namespace Interview.Data.Teams.Marking;
+namespace Interview.Data.Teams.Grading;
 
 /// <summary>The answers to one question that a member has graded or can grade.</summary>
 /// <param name="ContentHash">The hash of the question text that candidates saw.</param>

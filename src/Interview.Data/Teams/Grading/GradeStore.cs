@@ -6,7 +6,7 @@ using Interview.Data.Teams.Webhooks;
 using Interview.Practice.Hiring;
 using Microsoft.EntityFrameworkCore;
 
-namespace Interview.Data.Teams.Marking;
+namespace Interview.Data.Teams.Grading;
 
 /// <summary>
 /// Saves a member's grade for an answer. The caller must have locked the session and validated the grade.
@@ -21,9 +21,9 @@ internal static class GradeStore
         var member = work.User;
         var answer = attempt.Items.Single(item => item.Index == grade.Place);
         var before = attempt.Items.Select(item => item.FindGradeBy(member)).OfType<RubricGrade>().ToList();
-        var mergedGrades = before.Where(mark => mark.Place != grade.Place)
+        var mergedGrades = before.Where(givenGrade => givenGrade.Place != grade.Place)
             .Append(grade with { IsThird = IsThirdGrade(answer, member) })
-            .OrderBy(mark => mark.Place);
+            .OrderBy(givenGrade => givenGrade.Place);
         var reviewQuery = work.Db.Reviews.Where(row => row.CandidateId == candidate.Id && row.ReviewerId == member);
         var comment = await reviewQuery.Select(row => row.Comment).SingleOrDefaultAsync() ?? "";
         await reviewQuery.ExecuteDeleteAsync();
@@ -31,11 +31,11 @@ internal static class GradeStore
         {
             CandidateId = candidate.Id,
             ReviewerId = member,
-            Marks = RubricGrade.Serialize(mergedGrades),
+            Grades = RubricGrade.Serialize(mergedGrades),
             Comment = comment,
             At = work.Now,
         });
-        await Graders.TrySetGrader(work.Db, candidate.AssessmentId, member, marks: true);
+        await Graders.TrySetGrader(work.Db, candidate.AssessmentId, member, shouldGrade: true);
         await RequestThirdGrade(work, candidate.AssessmentId, answer, grade);
         await FinalResultPublisher.FlagCandidate(work, candidate.Id);
 
@@ -55,16 +55,16 @@ internal static class GradeStore
         foreach (var review in await reviews.ToListAsync())
         {
             var reviewQuery = reviews.Where(row => row.ReviewerId == review.ReviewerId);
-            var marks = RubricGrade.Deserialize(review.Marks);
-            if (marks is [var only] && only.Place == index && review.Comment.Length == 0)
+            var grades = RubricGrade.Deserialize(review.Grades);
+            if (grades is [var only] && only.Place == index && review.Comment.Length == 0)
             {
                 // A review without grades would mean that the member chose not to grade.
                 await reviewQuery.ExecuteDeleteAsync();
                 continue;
             }
 
-            var remainingJson = RubricGrade.Serialize(marks.Where(mark => mark.Place != index));
-            await reviewQuery.ExecuteUpdateAsync(set => set.SetProperty(row => row.Marks, remainingJson));
+            var remainingJson = RubricGrade.Serialize(grades.Where(givenGrade => givenGrade.Place != index));
+            await reviewQuery.ExecuteUpdateAsync(set => set.SetProperty(row => row.Grades, remainingJson));
         }
     }
 
@@ -72,8 +72,8 @@ internal static class GradeStore
     private static async Task RequestThirdGrade(
         TeamContext work, Guid assessment, AttemptItem answer, RubricGrade grade)
     {
-        var others = answer.Marks.RemoveAll(mark => mark.Reviewer == work.User);
-        if (others is [var other] && DoubleGrading.NeedThird(other.Mark.Found, grade.Found, answer.Rubric.Length))
+        var others = answer.Grades.RemoveAll(givenGrade => givenGrade.Reviewer == work.User);
+        if (others is [var other] && DoubleGrading.NeedThird(other.Grade.Found, grade.Found, answer.Rubric.Length))
         {
             var graders = await Graders.QueryIds(work.Db, assessment).ToListAsync();
             await TeamNotifications.NotifyGradesDue(work, assessment, graders.FindAll(id => id != other.Reviewer));

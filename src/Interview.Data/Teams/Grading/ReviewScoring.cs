@@ -4,7 +4,7 @@ using Interview.Data.Teams.Reports;
 using Interview.Practice.Hiring;
 using Interview.Questions.Kinds.Open;
 
-namespace Interview.Data.Teams.Marking;
+namespace Interview.Data.Teams.Grading;
 
 /// <summary>Scores an answer from reviewers' grades. Candidates' self-assessments don't count.</summary>
 internal static class ReviewScoring
@@ -20,19 +20,20 @@ internal static class ReviewScoring
             return item;
         }
 
-        ImmutableArray<ReviewerGrade> marks =
+        ImmutableArray<ReviewerGrade> grades =
         [
             .. sitting.Reviews
-                .SelectMany(review => review.Marks, (review, mark) => new ReviewerGrade(review.Reviewer, mark))
-                .Where(grade => grade.Mark.Place == item.Index),
+                .SelectMany(
+                    review => review.Grades, (review, givenGrade) => new ReviewerGrade(review.Reviewer, givenGrade))
+                .Where(grade => grade.Grade.Place == item.Index),
         ];
-        var awardedPoints = marks.Select(grade => (IReadOnlyCollection<int>)grade.Mark.Found).ToList();
+        var awardedPoints = grades.Select(grade => (IReadOnlyCollection<int>)grade.Grade.Found).ToList();
         var needed = CountNeededGrades(item, sitting, awardedPoints, hasOneReviewer);
         return item with
         {
-            Marks = marks,
-            MarksMissing = item.TakesMarks ? Math.Max(0, needed - marks.Length) : 0,
-            Score = ComputeScore(item, marks, awardedPoints),
+            Grades = grades,
+            GradesMissing = item.TakesGrades ? Math.Max(0, needed - grades.Length) : 0,
+            Score = ComputeScore(item, grades, awardedPoints),
         };
     }
 
@@ -54,15 +55,15 @@ internal static class ReviewScoring
     }
 
     private static double? ComputeScore(
-        AttemptItem item, ImmutableArray<ReviewerGrade> marks, List<IReadOnlyCollection<int>> awardedPoints)
+        AttemptItem item, ImmutableArray<ReviewerGrade> grades, List<IReadOnlyCollection<int>> awardedPoints)
     {
-        if (marks.IsEmpty)
+        if (grades.IsEmpty)
         {
             return item.Response is null ? item.Score : null;
         }
 
         var rubricLength = item.Rubric.Length;
-        var hasThirdGrade = marks.Any(grade => grade.Mark.IsThird);
+        var hasThirdGrade = grades.Any(grade => grade.Grade.IsThird);
         return hasThirdGrade
             ? DoubleGrading.Majority(awardedPoints, rubricLength)
             : DoubleGrading.Mean(awardedPoints, rubricLength);

@@ -4,7 +4,7 @@ using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Webhooks;
 using Microsoft.EntityFrameworkCore;
 
-namespace Interview.Data.Teams.Marking;
+namespace Interview.Data.Teams.Grading;
 
 /// <summary>Manages an assessment's graders and the number of grades that each answer needs.</summary>
 public sealed class GradingTeams(TeamAuthorizer authorizer, WrittenAnswers written)
@@ -30,26 +30,26 @@ public sealed class GradingTeams(TeamAuthorizer authorizer, WrittenAnswers writt
         Guid user,
         Guid teamId,
         Guid assessment,
-        Guid marker,
+        Guid grader,
         bool isWanted,
         CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Review, async work =>
         {
-            var removesAnother = !isWanted && marker != user;
+            var removesAnother = !isWanted && grader != user;
             if (removesAnother
                 || !await work.QueryAssessment(assessment).AnyAsync()
-                || !await Graders.QueryEligible(work.Db, assessment).AnyAsync(member => member.UserId == marker))
+                || !await Graders.QueryEligible(work.Db, assessment).AnyAsync(member => member.UserId == grader))
             {
                 return TeamOutcome.NotFound;
             }
 
-            if (!await Graders.TrySetGrader(work.Db, assessment, marker, isWanted))
+            if (!await Graders.TrySetGrader(work.Db, assessment, grader, isWanted))
             {
                 return TeamOutcome.Succeeded;
             }
 
-            await TeamNotifications.NotifyGradesDue(work, assessment, [marker]);
-            var addition = marker == user ? TeamAction.StartedMarking : TeamAction.AskedMarker;
+            await TeamNotifications.NotifyGradesDue(work, assessment, [grader]);
+            var addition = grader == user ? TeamAction.StartedMarking : TeamAction.AskedMarker;
             await work.WriteAuditEntry(isWanted ? addition : TeamAction.StoppedMarking, assessment);
             return TeamOutcome.Succeeded;
         }, cancel);
@@ -81,13 +81,13 @@ public sealed class GradingTeams(TeamAuthorizer authorizer, WrittenAnswers writt
     [
         .. answers
             .Where(item => CanSeeGrades(item, blindGrader))
-            .Select(item => item.Marks.RemoveAll(grade => grade.Mark.IsThird))
-            .Where(marks => marks.Length >= 2)
-            .Select(marks => (marks[0], marks[1])),
+            .Select(item => item.Grades.RemoveAll(grade => grade.Grade.IsThird))
+            .Where(grades => grades.Length >= 2)
+            .Select(grades => (grades[0], grades[1])),
     ];
 
     private static bool CanSeeGrades(AttemptItem item, Guid? blindGrader) =>
-        blindGrader is null || item.MarksMissing == 0 || item.FindGradeBy(blindGrader.Value) is not null;
+        blindGrader is null || item.GradesMissing == 0 || item.FindGradeBy(blindGrader.Value) is not null;
 
     /// <summary>Returns how many more rubric points a member awards than the other reviewer, on average.</summary>
     private static double? ComputeLeniency(List<(ReviewerGrade One, ReviewerGrade Other)> pairs, Guid member)
@@ -95,13 +95,13 @@ public sealed class GradingTeams(TeamAuthorizer authorizer, WrittenAnswers writt
         var swapped = pairs.Select(pair => (One: pair.Other, Other: pair.One));
         var pairsWithMemberFirst = pairs.Concat(swapped).Where(pair => pair.One.Reviewer == member);
         return pairsWithMemberFirst
-            .Average(pair => (double?)(pair.One.Mark.Found.Length - pair.Other.Mark.Found.Length));
+            .Average(pair => (double?)(pair.One.Grade.Found.Length - pair.Other.Grade.Found.Length));
     }
 
     private async Task<GradingReport> BuildReport(TeamContext work, AssessmentRow assessment, CancellationToken cancel)
     {
         var attempts = await written.Load(work.Db, assessment, work.Now, cancel);
-        var answers = attempts.SelectMany(attempt => attempt.Items).Where(item => item.TakesMarks).ToList();
+        var answers = attempts.SelectMany(attempt => attempt.Items).Where(item => item.TakesGrades).ToList();
         var graders = await Graders.QueryIds(work.Db, assessment.Id).ToHashSetAsync(cancel);
         var members = await Graders.QueryEligible(work.Db, assessment.Id)
             .OrderBy(member => member.JoinedAt)

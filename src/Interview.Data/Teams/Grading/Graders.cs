@@ -1,7 +1,7 @@
 using Interview.Data.Model;
 using Microsoft.EntityFrameworkCore;
 
-namespace Interview.Data.Teams.Marking;
+namespace Interview.Data.Teams.Grading;
 
 /// <summary>
 /// Determines who grades an assessment: reviewers unless they opt out, and curators and owners once they start or are
@@ -11,9 +11,9 @@ internal static class Graders
 {
     /// <summary>Queries the IDs of the members who grade.</summary>
     public static IQueryable<Guid> QueryIds(InterviewDb db, Guid assessment) => QueryEligible(db, assessment)
-        .Where(member => db.Markers
+        .Where(member => db.Graders
             .Where(row => row.AssessmentId == assessment && row.MemberId == member.UserId)
-            .Select(row => (bool?)row.Marks)
+            .Select(row => (bool?)row.IsGrader)
             .FirstOrDefault() ?? member.Role == TeamRole.Reviewer)
         .Select(member => member.UserId);
 
@@ -38,9 +38,9 @@ internal static class Graders
         var assignments =
             from assessment in work.QueryAssessments()
             from member in eligible
-            where work.Db.Markers
+            where work.Db.Graders
                 .Where(row => row.AssessmentId == assessment.Id && row.MemberId == member.UserId)
-                .Select(row => (bool?)row.Marks)
+                .Select(row => (bool?)row.IsGrader)
                 .FirstOrDefault() ?? member.Role == TeamRole.Reviewer
             select new { AssessmentId = assessment.Id, member.UserId };
         return work.QueryAssessments().Where(assessment =>
@@ -70,17 +70,17 @@ internal static class Graders
         await QueryIds(work.Db, assessment).AnyAsync(cancel) && !await HasSingleGrader(work);
 
     /// <summary>Sets whether a member grades. Returns false if nothing changed.</summary>
-    public static async Task<bool> TrySetGrader(InterviewDb db, Guid assessment, Guid member, bool marks)
+    public static async Task<bool> TrySetGrader(InterviewDb db, Guid assessment, Guid member, bool shouldGrade)
     {
         var isGrader = await QueryIds(db, assessment).ContainsAsync(member);
-        if (isGrader == marks)
+        if (isGrader == shouldGrade)
         {
             return false;
         }
 
         await db.Database.ExecuteSqlAsync(
             $"""
-            INSERT INTO markers (assessment_id, member_id, marks) VALUES ({assessment}, {member}, {marks})
+            INSERT INTO markers (assessment_id, member_id, marks) VALUES ({assessment}, {member}, {shouldGrade})
             ON CONFLICT (assessment_id, member_id) DO UPDATE SET marks = excluded.marks
             """);
         return true;

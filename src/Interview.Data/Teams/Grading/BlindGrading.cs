@@ -3,7 +3,7 @@ using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Reports;
 using Microsoft.EntityFrameworkCore;
 
-namespace Interview.Data.Teams.Marking;
+namespace Interview.Data.Teams.Grading;
 
 /// <summary>Grades answers question by question, with names, scores, and others' grades hidden.</summary>
 public sealed class BlindGrading(
@@ -65,7 +65,7 @@ public sealed class BlindGrading(
         Guid teamId,
         Guid assessment,
         Guid attempt,
-        RubricGrade mark,
+        RubricGrade grade,
         CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Review, async work =>
         {
@@ -82,23 +82,23 @@ public sealed class BlindGrading(
                 return TeamOutcome.GradeNotNeeded;
             }
 
-            var answer = ListGradable(graded, user).FirstOrDefault(item => item.Index == mark.Place);
+            var answer = ListGradable(graded, user).FirstOrDefault(item => item.Index == grade.Place);
             if (answer is null)
             {
                 return TeamOutcome.GradeNotNeeded;
             }
 
-            if (!mark.IsValidFor(answer))
+            if (!grade.IsValidFor(answer))
             {
                 return TeamOutcome.InvalidGrades;
             }
 
-            await GradeStore.Save(work, graded, mark);
+            await GradeStore.Save(work, graded, grade);
             return TeamOutcome.Succeeded;
         }, cancel);
 
     private static IEnumerable<AttemptItem> ListGradable(GradedAttempt graded, Guid member) =>
-        graded.Items.Where(item => item.TakesMarks && item.FindGradeBy(member) is not null)
+        graded.Items.Where(item => item.TakesGrades && item.FindGradeBy(member) is not null)
             .Concat(graded.ListAwaitingGrade(member));
 
     private static List<GradingBatch> GroupByQuestion(List<GradedAttempt> attempts, Guid member)

@@ -3,7 +3,7 @@ using Interview.Data.Teams.Assessing;
 using Interview.Practice.Hiring;
 using Interview.Questions;
 
-namespace Interview.Data.Teams.Marking;
+namespace Interview.Data.Teams.Grading;
 
 /// <summary>An assessment's graders, their progress, and their rate of agreement.</summary>
 /// <param name="HasOneReviewer">Whether each answer needs one grade instead of two.</param>
@@ -26,11 +26,11 @@ public sealed record GradingReport(
 }
 
 /// <summary>A member who is eligible to grade, and their progress.</summary>
-/// <param name="Marks">Whether the member is a grader for this assessment.</param>
-/// <param name="Marked">The number of answers that the member has graded.</param>
+/// <param name="IsGrader">Whether the member is a grader for this assessment.</param>
+/// <param name="Graded">The number of answers that the member has graded.</param>
 /// <param name="Waiting">The number of answers that the member could grade now.</param>
 /// <param name="Lead">The average number of rubric points awarded above the other reviewer, or null if unknown.</param>
-public sealed record GraderProgress(Guid Id, string? Email, bool Marks, int Marked, int Waiting, double? Lead);
+public sealed record GraderProgress(Guid Id, string? Email, bool IsGrader, int Graded, int Waiting, double? Lead);
 
 /// <summary>The grading progress and reviewer agreement for one question.</summary>
 /// <param name="Title">The question's title.</param>
@@ -52,12 +52,12 @@ public sealed record QuestionGrading(
     internal static QuestionGrading Of(List<AttemptItem> answers, List<(ReviewerGrade One, ReviewerGrade Other)> pairs)
     {
         var differences = pairs
-            .SelectMany(pair => DoubleGrading.Differences(pair.One.Mark.Found, pair.Other.Mark.Found))
+            .SelectMany(pair => DoubleGrading.Differences(pair.One.Grade.Found, pair.Other.Grade.Found))
             .CountBy(point => point).ToDictionary();
         return new QuestionGrading(
             answers[0].Question.Title,
             answers.Count,
-            answers.Count(item => item.MarksMissing > 0),
+            answers.Count(item => item.GradesMissing > 0),
             answers.Count(item => item.NeedsThird),
             pairs.Count,
             [.. answers[0].Rubric.Select((text, point) => (text, differences.GetValueOrDefault(point)))]);

@@ -4,7 +4,7 @@ namespace Interview.Data.Model;
 
 /// <summary>Overrides whether a member grades an assessment. By default, only reviewers do.</summary>
 [Table("markers")]
-internal sealed record MarkerRow
+internal sealed record GraderRow
 {
     public required Guid AssessmentId { get; init; }
 
@@ -12,5 +12,5 @@ internal sealed record MarkerRow
     public required Guid MemberId { get; init; }
 
     [Column("marks")]
-    public required bool Marks { get; init; }
+    public required bool IsGrader { get; init; }
 }

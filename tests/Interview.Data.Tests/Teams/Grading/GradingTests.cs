@@ -1,15 +1,15 @@
 using Interview.Data.Model;
 using Interview.Data.Teams;
-using Interview.Data.Teams.Marking;
+using Interview.Data.Teams.Grading;
 using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Teams.Lines;
 
-namespace Interview.Data.Tests.Teams.Marking;
+namespace Interview.Data.Tests.Teams.Grading;
 
-public abstract class MarkingTests(Database database)
+public abstract class GradingTests(Database database)
 {
     private const string Answer = "By votes.";
 
@@ -30,11 +30,11 @@ public abstract class MarkingTests(Database database)
         Assert.Equal([2, 1], (await Waiting(first, team.Reviewer)).Select(waiting => waiting.Answers));
 
         async Task<int> CountQueries() => (await QueryLog.Capture<BlindGrading>(
-            database, marking => marking.ListPending(team.Reviewer, team.Id, Learner.Cancel))).Count;
+            database, grading => grading.ListPending(team.Reviewer, team.Id, Learner.Cancel))).Count;
     }
 
     [Fact]
-    public async Task Only_those_who_mark_are_blind_and_only_while_an_answer_waits_for_them()
+    public async Task Only_those_who_grade_are_blind_and_only_while_an_answer_waits_for_them()
     {
         var (round, team) = await Open();
         var attempt = await round.AddAttempt([Answer]);
@@ -55,7 +55,7 @@ public abstract class MarkingTests(Database database)
     }
 
     [Fact]
-    public async Task Two_marks_make_a_result_final_and_a_third_is_refused()
+    public async Task Two_grades_make_a_result_final_and_a_third_is_refused()
     {
         var (round, team) = await Open();
         var attempt = await round.AddAttempt([Answer]);
@@ -88,7 +88,7 @@ public abstract class MarkingTests(Database database)
     }
 
     [Fact]
-    public async Task Of_two_who_give_the_last_mark_at_once_one_counts()
+    public async Task Of_two_who_give_the_last_grade_at_once_one_counts()
     {
         var (round, team) = await Open();
         var attempt = await round.AddAttempt([Answer]);
@@ -104,7 +104,7 @@ public abstract class MarkingTests(Database database)
     [Theory]
     [InlineData(1, 1)]
     [InlineData(3, 0)]
-    public async Task A_third_reviewer_hears_only_of_marks_that_differ(int found, int notices)
+    public async Task A_third_reviewer_hears_only_of_grades_that_differ(int found, int notices)
     {
         var (round, team) = await Open();
         var attempt = await round.AddAttempt([Answer]);
@@ -114,11 +114,11 @@ public abstract class MarkingTests(Database database)
         await round.Marks(team.Reviewer, attempt, 0, [.. Enumerable.Range(0, found)]);
 
         await using var db = database.Context();
-        Assert.Equal(notices, db.Notices.Count(row => row.UserId == team.Owner && row.Kind == NoticeKinds.MarksDue));
+        Assert.Equal(notices, db.Notices.Count(row => row.UserId == team.Owner && row.Kind == NoticeKinds.GradesDue));
     }
 
     [Fact]
-    public async Task Three_marks_of_an_earlier_release_keep_their_average()
+    public async Task Three_grades_of_an_earlier_release_keep_their_average()
     {
         var (round, team) = await Open();
         var attempt = await round.AddAttempt([Answer]);
@@ -130,7 +130,7 @@ public abstract class MarkingTests(Database database)
         {
             CandidateId = attempt.Candidate,
             ReviewerId = team.Reviewer,
-            Marks = RubricGrade.Serialize([new(0, [])]),
+            Grades = RubricGrade.Serialize([new(0, [])]),
             Comment = "",
             At = database.Clock.Now,
         });
@@ -175,8 +175,8 @@ public abstract class MarkingTests(Database database)
     private static async Task<RankedCandidate> Seen(ScriptedRound round, TeamRole reader) =>
         (await round.Overview(reader)).Ranking.Single();
 
-    private static Task<TeamOutcome> Ask(ScriptedRound round, Guid member, Guid marker, bool isWanted) =>
-        round.Service<GradingTeams>().SetGrader(member, round.Team.Id, round.Id, marker, isWanted, round.Later);
+    private static Task<TeamOutcome> Ask(ScriptedRound round, Guid member, Guid grader, bool isWanted) =>
+        round.Service<GradingTeams>().SetGrader(member, round.Team.Id, round.Id, grader, isWanted, round.Later);
 
     private static async Task<IReadOnlyList<PendingGrades>> Waiting(ScriptedRound round, Guid member) =>
         (await round.Service<BlindGrading>().ListPending(member, round.Team.Id, Learner.Cancel))!;
@@ -192,8 +192,8 @@ public abstract class MarkingTests(Database database)
     }
 }
 
-public sealed class MarkingOnSqlite(SqliteWithoutBank fixture)
-    : MarkingTests(fixture.Database), IClassFixture<SqliteWithoutBank>;
+public sealed class GradingOnSqlite(SqliteWithoutBank fixture)
+    : GradingTests(fixture.Database), IClassFixture<SqliteWithoutBank>;
 
-public sealed class MarkingOnPostgreSql(PostgreSqlWithoutBank fixture)
-    : MarkingTests(fixture.Database), IClassFixture<PostgreSqlWithoutBank>;
+public sealed class GradingOnPostgreSql(PostgreSqlWithoutBank fixture)
+    : GradingTests(fixture.Database), IClassFixture<PostgreSqlWithoutBank>;

@@ -3,7 +3,7 @@ using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Sets;
 using Microsoft.EntityFrameworkCore;
 
-namespace Interview.Data.Teams.Marking;
+namespace Interview.Data.Teams.Grading;
 
 /// <summary>Loads only the answers that may need manual grading.</summary>
 public sealed class WrittenAnswers(GradedAttempts attempts)

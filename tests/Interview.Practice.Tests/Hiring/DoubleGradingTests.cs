@@ -2,7 +2,7 @@ using Interview.Practice.Hiring;
 
 namespace Interview.Practice.Tests.Hiring;
 
-public sealed class DoubleMarkingTests
+public sealed class DoubleGradingTests
 {
     [Fact]
     public void A_point_that_only_one_of_two_finds_counts_half() =>
