@@ -1,7 +1,7 @@
 using System.ComponentModel.DataAnnotations.Schema;
 using Interview.Data.Emails;
 using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Lines;
+using Interview.Data.Teams.PassingScores;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Trackers;
 

@@ -7,8 +7,8 @@ namespace Interview.Practice.Hiring;
 /// <remarks>W. H. Angoff, "Scales, norms, and equivalent scores", Educational Measurement, 1971.</remarks>
 /// <param name="Points">The mean of the colleagues' passing scores.</param>
 /// <param name="Error">The standard error of that mean.</param>
-/// <param name="Lines">The passing score implied by each colleague's estimates.</param>
-public sealed record CutScore(double Points, double Error, ImmutableArray<double> Lines)
+/// <param name="EstimatedScores">The passing score implied by each colleague's estimates.</param>
+public sealed record CutScore(double Points, double Error, ImmutableArray<double> EstimatedScores)
 {
     /// <summary>The minimum number of colleagues needed to set a passing score.</summary>
     public const int MinJudges = 3;

@@ -4,7 +4,7 @@ using Interview.Data.Model;
 using Interview.Data.Preferences;
 using Interview.Data.Questions;
 using Interview.Data.Teams;
-using Interview.Data.Teams.Lines;
+using Interview.Data.Teams.PassingScores;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;

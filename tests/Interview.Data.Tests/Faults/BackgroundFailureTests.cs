@@ -8,8 +8,8 @@ using Interview.Data.Teams.Webhooks;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Partners;
 using Interview.Data.Tests.Teams;
-using Interview.Data.Tests.Teams.Lines;
 using Interview.Data.Tests.Teams.Messages;
+using Interview.Data.Tests.Teams.PassingScores;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Tests.Faults;

@@ -1,6 +1,6 @@
 using Interview.Data.Operating;
 using Interview.Data.Teams;
-using Interview.Data.Teams.Lines;
+using Interview.Data.Teams.PassingScores;
 using Interview.Data.Tests.Accounts;
 using Interview.Data.Tests.Mocks;
 using Interview.Data.Tests.Teams;

@@ -7,7 +7,7 @@ using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Partners;
 using Interview.Data.Tests.Teams;
-using Interview.Data.Tests.Teams.Lines;
+using Interview.Data.Tests.Teams.PassingScores;
 using Interview.Mocks.Sessions;
 
 namespace Interview.Data.Tests.Writing;

@@ -11,7 +11,7 @@ public sealed class CutScoreTests
         var line = CutScore.Compute([1, 1, 1, 1], [[8, 6, 5, 3], [7, 5, 4, 2], [9, 6, 4, 4]])!;
         var precision = new Precision(.948683, line);
 
-        Assert.Equal([2.2, 1.8, 2.3], line.Lines.Select(line => Math.Round(line, 9)));
+        Assert.Equal([2.2, 1.8, 2.3], line.EstimatedScores.Select(line => Math.Round(line, 9)));
         Assert.Equal(2.1, line.Points, 1e-9);
         Assert.Equal(.152753, line.Error, 1e-6);
         Assert.Equal(1.23149, precision.Margin, 1e-5);
@@ -26,8 +26,8 @@ public sealed class CutScoreTests
 
         Assert.Equal(83.2, test.InternalConsistency!.Value, .05);
         Assert.Equal(2.22, precision.StandardError, .005);
-        Assert.Equal(13.07, precision.Line!.Points, .005);
-        Assert.Equal(.66, precision.Line.Error, .005);
+        Assert.Equal(13.07, precision.CutScore!.Points, .005);
+        Assert.Equal(.66, precision.CutScore.Error, .005);
         Assert.Equal(2.97, precision.Margin, .005);
         Assert.Equal(4.03, precision.MinDifference, .005);
         Assert.Equal([6, 6, 10], new[] { 1, 0, -1 }.Select(side => sides.Count(other => other == side)));
@@ -51,7 +51,7 @@ public sealed class CutScoreTests
     {
         var (_, precision, sides) = Judge(Round.Highest, Round.Marks(), Round.Estimates[..2]);
 
-        Assert.Null(precision.Line);
+        Assert.Null(precision.CutScore);
         Assert.All(sides, Assert.Null);
     }
 

@@ -52,7 +52,7 @@ public sealed class CandidateScoreTests
     public void A_total_within_the_margin_of_the_passing_score_is_too_close_to_call_unless_it_is_perfect(
         double points, double adjustment, int expected)
     {
-        var precision = new Precision(StandardError: 1, new CutScore(Points: 9, Error: 0, Lines: []));
+        var precision = new Precision(StandardError: 1, new CutScore(Points: 9, Error: 0, EstimatedScores: []));
 
         Assert.Equal(
             expected,

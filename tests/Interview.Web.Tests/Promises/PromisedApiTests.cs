@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using Interview.Architecture.Tests;
 using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Lines;
+using Interview.Data.Teams.PassingScores;
 using Interview.Data.Teams.Reports;
 using Interview.Web.Tests.Hosting;
 

@@ -3,7 +3,7 @@ using System.Text.Json;
 using Interview.Architecture.Tests;
 using Interview.Data.Accounts;
 using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.Lines;
+using Interview.Data.Teams.PassingScores;
 using Interview.Data.Teams.Records;
 using Interview.Data.Teams.Reports;
 using Interview.Web.Hiring.Interviewing;

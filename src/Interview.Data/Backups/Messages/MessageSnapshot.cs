@@ -2,7 +2,7 @@ using Interview.Data.Emails;
 using Interview.Data.Model;
 using Interview.Data.Partners;
 using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Lines;
+using Interview.Data.Teams.PassingScores;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Webhooks;
 using Microsoft.EntityFrameworkCore;

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Data.Model;
-using Interview.Data.Teams.Lines;
+using Interview.Data.Teams.PassingScores;
 using Interview.Data.Teams.Reports;
 using Interview.Practice;
 using Interview.Practice.Scoring;

@@ -1,9 +1,9 @@
 using Interview.Data.Emails;
 using Interview.Data.Model;
 using Interview.Data.Teams.Messages;
-using Interview.Data.Teams.Trackers;
-using Interview.Data.Teams.Lines;
+using Interview.Data.Teams.PassingScores;
 using Interview.Data.Teams.Reports;
+using Interview.Data.Teams.Trackers;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Assessing;

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Interview.Data.Teams.Lines;
+using Interview.Data.Teams.PassingScores;
 
 namespace Interview.Data.Teams.Reports;
 

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Lines;
+using Interview.Data.Teams.PassingScores;
 using Interview.Data.Teams.Sets;
 
 namespace Interview.Data.Teams.Reports;
@@ -42,7 +42,7 @@ internal sealed class Cohort
         Estimates = estimates;
         CohortScores = new CohortScores(stored, attempts, estimates);
         Scale = ScoreScale.Of(Slots, CohortScores, estimates);
-        Trial = TrialGroup.Of(attempts, Scale.Line);
+        Trial = TrialGroup.Of(attempts, Scale.PassingScore);
         AwaitingGrades = attempts.FindAll(attempt => attempt.AwaitsGrades);
         Contributors =
         [

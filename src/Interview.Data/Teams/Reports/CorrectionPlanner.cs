@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Lines;
+using Interview.Data.Teams.PassingScores;
 using Interview.Questions;
 using Interview.Questions.Kinds.Code;
 using Interview.Questions.Kinds.Open;

@@ -1,4 +1,4 @@
-using Interview.Data.Teams.Lines;
+using Interview.Data.Teams.PassingScores;
 
 namespace Interview.Data.Teams.Reports;
 

@@ -2,7 +2,7 @@ using Interview.Data.Model;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Grading;
 using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.Lines;
+using Interview.Data.Teams.PassingScores;
 using Interview.Practice.Hiring;
 using Interview.Practice.Scoring;
 

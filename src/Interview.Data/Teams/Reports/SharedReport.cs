@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.Lines;
+using Interview.Data.Teams.PassingScores;
 
 namespace Interview.Data.Teams.Reports;
 

@@ -1,5 +1,5 @@
 using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Lines;
+using Interview.Data.Teams.PassingScores;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Questions;

@@ -2,7 +2,7 @@ using System.Globalization;
 using Interview.Data.Model;
 using Interview.Data.Sessions;
 using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Lines;
+using Interview.Data.Teams.PassingScores;
 using Interview.Data.Writing;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Logging;

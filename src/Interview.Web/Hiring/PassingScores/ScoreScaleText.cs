@@ -1,4 +1,4 @@
-using Interview.Data.Teams.Lines;
+using Interview.Data.Teams.PassingScores;
 using Interview.Data.Teams.Reports;
 using Interview.Playback.Formatting;
 using Interview.Web.Shared.Controls;
@@ -25,8 +25,8 @@ internal static class ScoreScaleText
     /// </summary>
     public static string? FormatPassingScore(this ScoreScale scale) => scale switch
     {
-        { Line: { } points, IsTyped: true } => FormatScore(points),
-        { Line: { } points } => scale.FormatPoints(points),
+        { PassingScore: { } points, IsTyped: true } => FormatScore(points),
+        { PassingScore: { } points } => scale.FormatPoints(points),
         _ => null,
     };
 
@@ -76,6 +76,6 @@ internal static class ScoreScaleText
 
     /// <summary>Lists the estimated passing scores, such as <c>12, 13, and 14</c>. There are at least three.</summary>
     public static string FormatPassingScores(ScoreScale scale) =>
-        $"{string.Join(", ", scale.Lines.SkipLast(1).Select(scale.FormatPoints))}, "
-        + $"and {scale.FormatPoints(scale.Lines[^1])}";
+        $"{string.Join(", ", scale.EstimatedScores.SkipLast(1).Select(scale.FormatPoints))}, "
+        + $"and {scale.FormatPoints(scale.EstimatedScores[^1])}";
 }

@@ -1,4 +1,4 @@
-using Interview.Data.Teams.Lines;
+using Interview.Data.Teams.PassingScores;
 using Interview.Data.Teams.Records;
 using Interview.Playback.Formatting;
 

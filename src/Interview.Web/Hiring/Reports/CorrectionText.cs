@@ -35,8 +35,8 @@ internal static class CorrectionText
         var (before, after) = preview.Scales;
         return JoinSentences(
             DescribeHighestScore(before.Highest, after.Highest),
-            DescribePassingScore(before.Line, after.Line),
-            DescribeGroupChanges(preview, after.Line),
+            DescribePassingScore(before.PassingScore, after.PassingScore),
+            DescribeGroupChanges(preview, after.PassingScore),
             DescribeReopenedDecisions(preview));
     }
 

@@ -8,7 +8,7 @@ using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Mocks;
-using Interview.Data.Tests.Teams.Lines;
+using Interview.Data.Tests.Teams.PassingScores;
 using Interview.Mocks.Sessions;
 using Interview.Questions.Kinds.Open;
 using Microsoft.EntityFrameworkCore;

@@ -2,7 +2,7 @@ using Interview.Data.Teams;
 using Interview.Data.Teams.Leaks;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Teams.Lines;
+using Interview.Data.Tests.Teams.PassingScores;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Tests.Teams.Leaks;

@@ -1,7 +1,7 @@
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Teams.Lines;
+using Interview.Data.Tests.Teams.PassingScores;
 
 namespace Interview.Data.Tests.Teams.Reports;
 

@@ -1,11 +1,11 @@
 using Interview.Data.Teams;
-using Interview.Data.Teams.Lines;
 using Interview.Data.Teams.Messages;
+using Interview.Data.Teams.PassingScores;
 using Interview.Data.Teams.Records;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Teams.Lines;
+using Interview.Data.Tests.Teams.PassingScores;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;
 
@@ -51,10 +51,10 @@ public abstract class DecisionTests(Database database)
         await SetPassingScore(round, 3);
         var entry = (await database.Audit.ListPage(team.Owner, team.Id, 1, 1, round.Later))![0];
         Assert.Equal((TeamAction.SetPassingScore, "none", "3 of 4 points"), (entry.Act, entry.Before, entry.After));
-        Assert.Equal(3, (await round.Overview()).Scale.Line);
+        Assert.Equal(3, (await round.Overview()).Scale.PassingScore);
 
         await SetPassingScore(round, null);
-        Assert.Equal(2, (await round.Overview()).Scale.Line);
+        Assert.Equal(2, (await round.Overview()).Scale.PassingScore);
     }
 
     [Fact]
@@ -64,13 +64,13 @@ public abstract class DecisionTests(Database database)
         await SetPassingScore(round, 3);
 
         await round.Applies(new(first.ContentHash, "") { LeavesOut = true });
-        Assert.Equal(2.25, (await round.Overview()).Scale.Line);
+        Assert.Equal(2.25, (await round.Overview()).Scale.PassingScore);
 
         await SetPassingScore(round, 1.5);
-        Assert.Equal(1.5, (await round.Overview()).Scale.Line);
+        Assert.Equal(1.5, (await round.Overview()).Scale.PassingScore);
 
         await round.Undoes(first, 1);
-        Assert.Equal(2, (await round.Overview()).Scale.Line);
+        Assert.Equal(2, (await round.Overview()).Scale.PassingScore);
     }
 
     [Fact]

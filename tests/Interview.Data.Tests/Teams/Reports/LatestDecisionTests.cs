@@ -10,7 +10,7 @@ using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Teams.Trackers;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Teams.Lines;
+using Interview.Data.Tests.Teams.PassingScores;
 using Interview.Data.Tests.Teams.Records;
 using Interview.Data.Tests.Teams.Updates;
 using Interview.Data.Upgrades;

@@ -3,7 +3,7 @@ using Interview.Data.Teams.People;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Shortcuts;
-using Interview.Data.Tests.Teams.Lines;
+using Interview.Data.Tests.Teams.PassingScores;
 using Interview.Questions.Kinds.Open;
 
 namespace Interview.Data.Tests.Teams.Reports;

@@ -8,7 +8,7 @@ using Interview.Data.Teams.People;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Teams.Lines;
+using Interview.Data.Tests.Teams.PassingScores;
 using Interview.Data.Tests.Teams.Updates;
 using Interview.Questions.Kinds.Open;
 using Microsoft.EntityFrameworkCore;

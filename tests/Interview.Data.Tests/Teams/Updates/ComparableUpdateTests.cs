@@ -1,7 +1,7 @@
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Grading;
-using Interview.Data.Teams.Lines;
+using Interview.Data.Teams.PassingScores;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
@@ -90,7 +90,7 @@ public abstract class ComparableUpdateTests(Database database)
         await test.Take("0", "1");
 
         Assert.Equal("3/4, 1/4", await test.GetScores());
-        Assert.Equal(2, (await test.GetOverview()).Scale.Line);
+        Assert.Equal(2, (await test.GetOverview()).Scale.PassingScore);
     }
 
     [Fact]

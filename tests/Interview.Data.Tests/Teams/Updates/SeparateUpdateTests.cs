@@ -1,7 +1,7 @@
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Lines;
 using Interview.Data.Teams.Members;
+using Interview.Data.Teams.PassingScores;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
@@ -30,7 +30,7 @@ public abstract class SeparateUpdateTests(Database database)
 
         var current = (await test.FindCurrent()).Id;
         Assert.Equal(("2/2", "1/2, 0/2"), (await test.GetScores(), await test.GetScores(current)));
-        Assert.Null((await test.GetOverview(current)).Scale.Line);
+        Assert.Null((await test.GetOverview(current)).Scale.PassingScore);
         var results = await test.Get<CandidateResults>().ListPage(user, team, test.Id, 0, 10, Cancel);
         Assert.Equal([1, 2, 3], results!.Select(result => result.Candidate.Number));
         Assert.Equal(3, (await database.Candidates.ListPage(user, team, test.Id, 0, 10, Cancel))!.Count);

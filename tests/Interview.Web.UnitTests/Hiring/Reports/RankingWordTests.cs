@@ -1,4 +1,4 @@
-using Interview.Data.Teams.Lines;
+using Interview.Data.Teams.PassingScores;
 using Interview.Data.Teams.People.Table;
 using Interview.Data.Teams.Reports;
 using Interview.Web.Hiring.PassingScores;

@@ -69,7 +69,7 @@ public sealed class CandidateLists(
         var overview = query.Test is { } test
             ? (await reader.LoadScoreboard(test)).Overview with { HasSingleGrader = hasSingleGrader }
             : null;
-        var isGrouped = overview?.Scale.Line is not null && query.Order == CandidateOrder.Default;
+        var isGrouped = overview?.Scale.PassingScore is not null && query.Order == CandidateOrder.Default;
         var undelivered = stages.Where(stage => stage is InvitedStage { Status: InvitationStatus.Undelivered });
         var rows = await loader.Load(selection.ListPage());
         var decidable = rows.SelectMany(row => row.Stages).Where(stage => stage.IsDecidable).Select(stage => stage.Id);

@@ -1,6 +1,6 @@
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.Lines;
+using Interview.Data.Teams.PassingScores;
 using Interview.Data.Teams.People.Table;
 using Interview.Data.Teams.Reports;
 using Interview.Playback.Formatting;

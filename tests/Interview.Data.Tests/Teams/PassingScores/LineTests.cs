@@ -1,12 +1,12 @@
 using Interview.Data.Teams;
-using Interview.Data.Teams.Lines;
+using Interview.Data.Teams.PassingScores;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Practice.Tests.Hiring;
 using Interview.Questions;
 
-namespace Interview.Data.Tests.Teams.Lines;
+namespace Interview.Data.Tests.Teams.PassingScores;
 
 public abstract class LineTests(Database database)
 {
@@ -46,7 +46,8 @@ public abstract class LineTests(Database database)
 
         var without = (await round.Previews(new(doubted.ContentHash, "") { LeavesOut = true }))!;
         Assert.Equal(7, without.Changes.Count(change => change.Totals.After < change.Totals.Before));
-        Assert.Equal((12.5, 21), (Math.Round(without.Scales.After.Line!.Value, 1), without.Scales.After.Highest));
+        Assert.Equal(
+            (12.5, 21), (Math.Round(without.Scales.After.PassingScore!.Value, 1), without.Scales.After.Highest));
     }
 
     [Fact]
@@ -58,14 +59,14 @@ public abstract class LineTests(Database database)
         await round.Estimates(team.Curator, 7, 3);
         await round.Estimates(team.Reviewer, 9);
         Assert.Empty((await Sheet(round, team.Owner)).Others);
-        Assert.Null((await round.Overview()).Scale.Line);
+        Assert.Null((await round.Overview()).Scale.PassingScore);
 
         await round.Estimates(team.Reviewer, 9, 6);
 
         var (sheet, scale) = (await Sheet(round, team.Owner), (await round.Overview()).Scale);
         Assert.Equal([false, true], sheet.Slots.Select(slot => slot.IsDisputed));
         Assert.Equal([3, 6], sheet.Slots[1].Others.Order());
-        Assert.Equal((1.3, false), (Math.Round(scale.Line!.Value, 9), scale.FollowsScores));
+        Assert.Equal((1.3, false), (Math.Round(scale.PassingScore!.Value, 9), scale.FollowsScores));
         Assert.Equal(
             TeamOutcome.EstimatesComplete,
             await round.Service<Estimates>().Withdraw(team.Owner, team.Id, round.Id, round.Later));
@@ -174,7 +175,7 @@ public abstract class LineTests(Database database)
         (await round.Service<Estimates>().GetSheet(member, round.Team.Id, round.Id, Learner.Cancel))!;
 
     private static (double, double, double, double) Figures(ScoreScale scale) => (
-        Math.Round(scale.Line!.Value, 2),
+        Math.Round(scale.PassingScore!.Value, 2),
         Math.Round(scale.Margin, 2),
         Math.Round(scale.MinDifference, 2),
         Math.Round(scale.Reliability!.Value, 3));

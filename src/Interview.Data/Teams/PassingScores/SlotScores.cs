@@ -2,7 +2,7 @@ using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Sets;
 using Interview.Practice.Hiring;
 
-namespace Interview.Data.Teams.Lines;
+namespace Interview.Data.Teams.PassingScores;
 
 /// <summary>What one attempt contributes to <see cref="CohortScores"/>.</summary>
 internal sealed class SlotScores

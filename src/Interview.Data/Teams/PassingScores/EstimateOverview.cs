@@ -3,7 +3,7 @@ using Interview.Data.Teams.Sets;
 using Interview.Practice.Hiring;
 using Interview.Questions;
 
-namespace Interview.Data.Teams.Lines;
+namespace Interview.Data.Teams.PassingScores;
 
 /// <summary>A member's estimates for setting a passing score, plus the others' once everyone has finished.</summary>
 /// <param name="Slots">The scored questions, in set order.</param>

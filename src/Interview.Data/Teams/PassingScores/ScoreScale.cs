@@ -3,7 +3,7 @@ using Interview.Data.Teams.Sets;
 using Interview.Practice.Hiring;
 using Interview.Practice.Statistics;
 
-namespace Interview.Data.Teams.Lines;
+namespace Interview.Data.Teams.PassingScores;
 
 /// <summary>An assessment's maximum score, margin of error, and passing score.</summary>
 /// <param name="Highest">The maximum possible points.</param>
@@ -25,13 +25,13 @@ public sealed record ScoreScale(double Highest, double Margin, double MinDiffere
     public double? Reliability { get; init; }
 
     /// <summary>The passing score; null until it's typed or enough colleagues have estimated.</summary>
-    public double? Line { get; init; }
+    public double? PassingScore { get; init; }
 
     /// <summary>Whether the passing score was typed rather than estimated.</summary>
     public bool IsTyped { get; init; }
 
     /// <summary>The passing score implied by each member's estimates, lowest first.</summary>
-    public ImmutableArray<double> Lines { get; init; } = [];
+    public ImmutableArray<double> EstimatedScores { get; init; } = [];
 
     /// <summary>The number of members who have estimated every question.</summary>
     public int Judges { get; init; }
@@ -48,8 +48,8 @@ public sealed record ScoreScale(double Highest, double Margin, double MinDiffere
             scores.MaxPoints, precision.Margin, precision.MinDifference, test.Count, slots.Length)
         {
             Reliability = GetReliability(test),
-            Line = precision.Line?.Points,
-            Lines = [.. precision.Line?.Lines.Order() ?? Enumerable.Empty<double>()],
+            PassingScore = precision.CutScore?.Points,
+            EstimatedScores = [.. precision.CutScore?.EstimatedScores.Order() ?? Enumerable.Empty<double>()],
             IsTyped = scores.TypedPassingScore is not null,
             Judges = done.Count,
             FollowsScores = done.Exists(judge => judge.FollowsScores),

@@ -2,7 +2,7 @@ using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 
-namespace Interview.Data.Tests.Teams.Lines;
+namespace Interview.Data.Tests.Teams.PassingScores;
 
 public sealed class DrawAdjustmentTests(SqliteWithoutBank fixture) : IClassFixture<SqliteWithoutBank>
 {

@@ -1,4 +1,4 @@
-namespace Interview.Data.Teams.Lines;
+namespace Interview.Data.Teams.PassingScores;
 
 /// <summary>A score's position relative to the passing score. It's advisory; a person makes the decision.</summary>
 public enum ScoreGroup

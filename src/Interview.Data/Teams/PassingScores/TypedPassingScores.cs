@@ -4,7 +4,7 @@ using Interview.Data.Teams.Sets;
 using Interview.Data.Teams.Webhooks;
 using Microsoft.EntityFrameworkCore;
 
-namespace Interview.Data.Teams.Lines;
+namespace Interview.Data.Teams.PassingScores;
 
 /// <summary>Stores a team's manually entered passing score, which overrides the estimated one.</summary>
 /// <remarks>It's stored out of the whole set's points, so excluding a question keeps the same percentage.</remarks>

@@ -1,7 +1,7 @@
 using Interview.Data.Sessions;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Grading;
-using Interview.Data.Teams.Lines;
+using Interview.Data.Teams.PassingScores;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
@@ -11,7 +11,7 @@ using Interview.Questions.Kinds.Open;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Interview.Data.Tests.Teams.Lines;
+namespace Interview.Data.Tests.Teams.PassingScores;
 
 /// <summary>A test driver for an assessment with scripted candidates.</summary>
 internal sealed class ScriptedRound

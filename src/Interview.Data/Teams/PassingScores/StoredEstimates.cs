@@ -4,7 +4,7 @@ using Interview.Data.Teams.Sets;
 using Interview.Practice.Hiring;
 using Microsoft.EntityFrameworkCore;
 
-namespace Interview.Data.Teams.Lines;
+namespace Interview.Data.Teams.PassingScores;
 
 /// <summary>The estimates of an assessment, by member and slot.</summary>
 internal sealed record StoredEstimates(ImmutableArray<MemberEstimates> Judges)

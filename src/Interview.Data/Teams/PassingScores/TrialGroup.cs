@@ -3,7 +3,7 @@ using Interview.Data.Teams.Assessing;
 using Interview.Practice.Hiring;
 using Interview.Practice.Statistics;
 
-namespace Interview.Data.Teams.Lines;
+namespace Interview.Data.Teams.PassingScores;
 
 /// <summary>The anonymous results of colleagues who tried out an assessment.</summary>
 /// <param name="Finished">The number of colleagues who have finished.</param>

@@ -10,7 +10,7 @@ using Interview.Practice.Hiring;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;
 
-namespace Interview.Data.Teams.Lines;
+namespace Interview.Data.Teams.PassingScores;
 
 /// <summary>
 /// Stores members' independent estimates of how borderline candidates would do on each question. The passing score is

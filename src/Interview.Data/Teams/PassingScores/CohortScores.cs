@@ -4,7 +4,7 @@ using Interview.Data.Teams.Sets;
 using Interview.Practice.Hiring;
 using Interview.Practice.Statistics;
 
-namespace Interview.Data.Teams.Lines;
+namespace Interview.Data.Teams.PassingScores;
 
 /// <summary>Compares attempts with the passing score, allowing for error. Colleagues' trials are excluded.</summary>
 internal sealed class CohortScores
