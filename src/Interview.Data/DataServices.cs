@@ -24,7 +24,6 @@ using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Grading;
 using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Keys;
 using Interview.Data.Teams.Leaks;
 using Interview.Data.Teams.Members;
@@ -35,6 +34,7 @@ using Interview.Data.Teams.People.Table;
 using Interview.Data.Teams.Records;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Data.Teams.Trackers;
 using Interview.Data.Teams.Updates;
 using Interview.Data.Teams.Webhooks;
@@ -160,7 +160,7 @@ public static class DataServices
         .AddSingleton<AuditLog>()
         .AddSingleton<ViewerAccess>()
         .AddSingleton<OutdatedKeys>()
-        .AddSingleton<TeamItems>()
+        .AddSingleton<TeamQuestionStore>()
         .AddSingleton<QuestionSets>()
         .AddSingleton<SetImports>()
         .AddSingleton<SetLifecycle>()
@@ -169,11 +169,11 @@ public static class DataServices
         .AddSingleton<SetUpdatePlanner>()
         .AddSingleton<SetUpdates>()
         .AddSingleton<SetDiscards>()
-        .AddSingleton<ItemAutosave>()
-        .AddSingleton<ItemHistories>()
+        .AddSingleton<TeamQuestionAutosave>()
+        .AddSingleton<TeamQuestionHistories>()
         .AddSingleton<QuestionRevisions>()
-        .AddSingleton<ItemBatches>()
-        .AddSingleton<ItemImports>()
+        .AddSingleton<TeamQuestionBatches>()
+        .AddSingleton<TeamQuestionImports>()
         .AddSingleton<SetReviews>();
 
     private static void AddAssessments(IServiceCollection services) => services

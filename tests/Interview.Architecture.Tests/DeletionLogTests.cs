@@ -18,7 +18,7 @@ public sealed class DeletionLogTests
         "Format8Test.cs", "Step01NumericAnswers.cs", "Step02ShortMockDrafts.cs", "Step12CandidateRooms.cs",
 
         // These undo an import, which is an edit like any other that a restore takes back.
-        "ItemImports.cs", "SetImports.cs",
+        "TeamQuestionImports.cs", "SetImports.cs",
 
         // These update a test or undo that. They replace its corrections and estimates, and move its invitations.
         "AppliedUpdate.cs", "SetUpdateWriter.cs", "TestSplit.cs",

@@ -58,7 +58,7 @@ public abstract class InterviewDb(DbContextOptions options) : DbContext(options)
 
     internal DbSet<GroupCountRow> GroupCounts => Set<GroupCountRow>();
 
-    internal DbSet<ItemEventRow> ItemEvents => Set<ItemEventRow>();
+    internal DbSet<TeamQuestionEventRow> TeamQuestionEvents => Set<TeamQuestionEventRow>();
 
     internal DbSet<QuestionSetRow> QuestionSets => Set<QuestionSetRow>();
 

@@ -1,5 +1,5 @@
 using Interview.Data.Questions;
-using Interview.Data.Teams.Items;
+using Interview.Data.Teams.TeamQuestions;
 
 namespace Interview.Data.Model;
 
@@ -23,7 +23,7 @@ internal sealed record OwnQuestionRow
     public required DateTimeOffset ChangedAt { get; init; }
 
     /// <summary>The review status of a team's question, or null for a learner's question.</summary>
-    public ItemState? State { get; init; }
+    public TeamQuestionState? State { get; init; }
 
     /// <summary>A team's latest edit, while it isn't a valid question. Sets can't use the question meanwhile.</summary>
     public string? IncompleteSource { get; init; }

@@ -61,9 +61,9 @@ internal static class TeamTables
 
     private static void ConfigureSets(ModelBuilder model)
     {
-        model.Entity<ItemEventRow>(events =>
+        model.Entity<TeamQuestionEventRow>(events =>
         {
-            events.HasKey(row => new { row.ItemId, row.Id });
+            events.HasKey(row => new { row.QuestionId, row.Id });
             events.Property(row => row.Step).HasConversion<string>();
             events.HasOne<TeamRow>().WithMany().HasForeignKey(row => row.TeamId)
                 .OnDelete(DeleteBehavior.Cascade);

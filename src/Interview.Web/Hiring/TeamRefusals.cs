@@ -3,13 +3,13 @@ using Interview.Data.Questions;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Keys;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.PassingScores;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Data.Teams.Webhooks;
 using Interview.Playback.Formatting;
 
@@ -55,7 +55,7 @@ internal static class TeamRefusals
         TeamOutcome.StepNotAllowed => "That step is no longer available to you. Reload the page to see the status.",
         TeamOutcome.CommentRequired => "Write a comment first.",
         TeamOutcome.CommentTooLong =>
-            $"A comment can have up to {Numbers.FormatCount(TeamItems.MaxCommentLength)} characters.",
+            $"A comment can have up to {Numbers.FormatCount(TeamQuestionStore.MaxCommentLength)} characters.",
         TeamOutcome.InvalidTerms => "The test's settings aren't valid.",
         TeamOutcome.RulesLocked => "These settings can't be saved. Once a candidate has started, the time limit, "
             + "what they may use, and what's recorded are locked.",

@@ -24,9 +24,9 @@ internal static class TeamServices
     public static IServiceCollection AddTeams(this IServiceCollection services, IConfiguration configuration) =>
         services
             .AddSingleton(ReadReservedPolicy(configuration))
-            .AddPerBank<ItemValidator>()
+            .AddPerBank<TeamQuestionValidator>()
             .AddTransient<DraftChecker>()
-            .AddTransient<ItemEditSession>()
+            .AddTransient<TeamQuestionEditSession>()
             .AddTransient<QuestionWriter>()
             .AddTransient<SetWorkspaceState>()
             .AddSingleton<SetStatusLoader>()

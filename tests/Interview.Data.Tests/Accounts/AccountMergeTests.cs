@@ -181,9 +181,9 @@ public abstract class AccountMergeTests(Database database)
         },
         new ScorecardRow { InterviewId = team, MemberId = user, At = Now },
         new NoticeRow { TeamId = team, UserId = user, Id = user, Kind = default, Subject = team, DueAt = Now },
-        new ItemEventRow
+        new TeamQuestionEventRow
         {
-            ItemId = user,
+            QuestionId = user,
             Id = user,
             TeamId = team,
             At = Now,

@@ -3,8 +3,8 @@ using Interview.Data.Drafts;
 using Interview.Data.Sessions;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Teams;
 using Interview.Judge;
@@ -131,11 +131,14 @@ public abstract class AssessedCodeTests(Database database)
         var wrong = Read(CodeSamples.Exercise.Replace("verdict: broken", "verdict: stuck", StringComparison.Ordinal));
         var set = new ImportedSet(new SetDraft("Senior", SetDefinition.Empty));
 
-        Assert.Equal(TeamOutcome.NotFound, await database.TeamItems.Save(team.Viewer, team.Id, wrong, Learner.Cancel));
         Assert.Equal(
-            TeamOutcome.InvalidExercise, await database.TeamItems.Save(team.Curator, team.Id, wrong, Learner.Cancel));
-        Assert.Equal(TeamOutcome.InvalidExercise, (await database.Services.GetRequiredService<ItemImports>()
-            .Save(team.Curator, team.Id, "set.zip", [new ItemEdit(wrong, Basis: null)], set, Learner.Cancel)).Outcome);
+            TeamOutcome.NotFound, await database.TeamQuestions.Save(team.Viewer, team.Id, wrong, Learner.Cancel));
+        Assert.Equal(
+            TeamOutcome.InvalidExercise,
+            await database.TeamQuestions.Save(team.Curator, team.Id, wrong, Learner.Cancel));
+        Assert.Equal(TeamOutcome.InvalidExercise, (await database.Services.GetRequiredService<TeamQuestionImports>()
+            .Save(team.Curator, team.Id, "set.zip", [new TeamQuestionEdit(
+                wrong, Basis: null)], set, Learner.Cancel)).Outcome);
     }
 
     [Theory]
@@ -159,10 +162,11 @@ public abstract class AssessedCodeTests(Database database)
     {
         var (team, exercise) = (await TestTeam.Create(database), Read(CodeSamples.Exercise));
         Assert.Equal(
-            TeamOutcome.Succeeded, await database.TeamItems.Save(team.Curator, team.Id, exercise, Learner.Cancel));
-        foreach (var (by, step) in new[] { (team.Curator, ItemStep.SentToReview), (team.Reviewer, ItemStep.Published) })
+            TeamOutcome.Succeeded, await database.TeamQuestions.Save(team.Curator, team.Id, exercise, Learner.Cancel));
+        foreach (var (by, step) in new[] { (team.Curator, TeamQuestionStep.SentToReview), (team.Reviewer,
+            TeamQuestionStep.Published) })
         {
-            await database.TeamItems.ApplyStep(
+            await database.TeamQuestions.ApplyStep(
                 by, team.Id, exercise.Id, exercise.ContentHash, step, "", Learner.Cancel);
         }
 

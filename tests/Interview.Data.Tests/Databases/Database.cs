@@ -14,11 +14,11 @@ using Interview.Data.Reminders;
 using Interview.Data.Sessions;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Keys;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Data.Teams.Webhooks;
 using Interview.Data.Visitors;
 using Interview.Data.Writing;
@@ -105,7 +105,7 @@ public abstract class Database : IAsyncLifetime
 
     public AuditLog Audit => Services.GetRequiredService<AuditLog>();
 
-    public TeamItems TeamItems => Services.GetRequiredService<TeamItems>();
+    public TeamQuestionStore TeamQuestions => Services.GetRequiredService<TeamQuestionStore>();
 
     public QuestionSets Sets => Services.GetRequiredService<QuestionSets>();
 

@@ -96,16 +96,6 @@ public abstract class LeakTests(Database database)
         InvitationCopies.InviteMember: Owner
         InvitationCopies.Renew: Curator
         InvitationCopies.SendSample: Curator
-        ItemAutosave.Save: Curator
-        ItemAutosave.SaveIncomplete: Curator
-        ItemBatches.Publish: Curator
-        ItemBatches.Retire: Curator
-        ItemBatches.Save: Curator
-        ItemHistories.ListTexts: Viewer
-        ItemHistories.Restore: Curator
-        ItemImports.ListOrigins: Curator
-        ItemImports.Save: Curator
-        ItemImports.Undo: Curator
         JoinRules.ListEligibleCompanies: Owner
         JoinRules.ListForTeam: Owner
         JoinRules.Remove: Owner
@@ -160,12 +150,22 @@ public abstract class LeakTests(Database database)
         SetUpdates.Preview: Reviewer
         SetUpdates.RequestApproval: Curator
         SetUpdates.Undo: Curator
-        TeamItems.ApplyStep: Reviewer
-        TeamItems.Find: Viewer
-        TeamItems.ListForTeam: Viewer
-        TeamItems.PublishWaiting: Curator
-        TeamItems.Replace: Curator
-        TeamItems.Save: Curator
+        TeamQuestionAutosave.Save: Curator
+        TeamQuestionAutosave.SaveIncomplete: Curator
+        TeamQuestionBatches.Publish: Curator
+        TeamQuestionBatches.Retire: Curator
+        TeamQuestionBatches.Save: Curator
+        TeamQuestionHistories.ListTexts: Viewer
+        TeamQuestionHistories.Restore: Curator
+        TeamQuestionImports.ListOrigins: Curator
+        TeamQuestionImports.Save: Curator
+        TeamQuestionImports.Undo: Curator
+        TeamQuestionStore.ApplyStep: Reviewer
+        TeamQuestionStore.Find: Viewer
+        TeamQuestionStore.ListForTeam: Viewer
+        TeamQuestionStore.PublishWaiting: Curator
+        TeamQuestionStore.Replace: Curator
+        TeamQuestionStore.Save: Curator
         TeamStore.ChangeRole: Owner
         TeamStore.Find: Viewer
         TeamStore.Invite: Owner
@@ -269,7 +269,7 @@ public abstract class LeakTests(Database database)
         foreach (var (method, (name, lowest)) in Methods.Zip(Roles)
             .Where(item => item.Second.Name != "BlindGrading.SaveGrade"))
         {
-            if (name is "TeamItems.PublishWaiting" or "ItemBatches.Publish")
+            if (name is "TeamQuestionStore.PublishWaiting" or "TeamQuestionBatches.Publish")
             {
                 await database.TeamStore.RequireApproval(
                     things.Team.Owner, things.Team.Id, isWanted: false, Learner.Cancel);
@@ -283,7 +283,7 @@ public abstract class LeakTests(Database database)
                 Assert.True(IsSuccess(result), $"{name} refuses a {lowest}: {result}.");
             }
 
-            if (name is "TeamStore.ChangeRole" or "ItemBatches.Retire")
+            if (name is "TeamStore.ChangeRole" or "TeamQuestionBatches.Retire")
             {
                 things = await TeamThings.Create(await TestTeam.Create(database)); // its viewer or question is gone
             }

@@ -5,7 +5,6 @@ using Interview.Data.Emails;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Keys;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Messages;
@@ -13,6 +12,7 @@ using Interview.Data.Teams.People.Table;
 using Interview.Data.Teams.Records;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Data.Teams.Trackers;
 using Interview.Data.Teams.Updates;
 using Interview.Data.Tests.Databases;
@@ -129,9 +129,9 @@ internal sealed class TeamThings
         var database = team.Database;
         var id = database.Own.NewIds().First();
         var item = database.Own.Parse(id, $"{id}: A question").Question!;
-        await database.TeamItems.Save(team.Curator, team.Id, item, Learner.Cancel);
-        await database.TeamItems.ApplyStep(
-            team.Curator, team.Id, id, item.ContentHash, ItemStep.SentToReview, "", Learner.Cancel);
+        await database.TeamQuestions.Save(team.Curator, team.Id, item, Learner.Cancel);
+        await database.TeamQuestions.ApplyStep(
+            team.Curator, team.Id, id, item.ContentHash, TeamQuestionStep.SentToReview, "", Learner.Cancel);
         return item;
     }
 
@@ -195,8 +195,8 @@ internal sealed class TeamThings
         { } name when _ids.TryGetValue(name, out var id) => id,
         "id" => _item.Id,
         "question" => _item,
-        "edits" => ImmutableArray.Create(new ItemEdit(_item, Basis: null)),
-        "import" => new ItemImport(Team.Id, [], []),
+        "edits" => ImmutableArray.Create(new TeamQuestionEdit(_item, Basis: null)),
+        "import" => new TeamQuestionImport(Team.Id, [], []),
         "fileName" => "backend.csv",
         "questions" => ImmutableArray.Create(_item),
         "correction" => new CorrectionRequest(_asked.ContentHash, Team.Database.Bank.Find(_asked.Id)!.ContentHash),
@@ -231,7 +231,7 @@ internal sealed class TeamThings
         "isWanted" or "isShown" or "isArchived" => true,
         "to" => null,
         "role" => TeamRole.Reviewer,
-        "step" => ItemStep.Commented,
+        "step" => TeamQuestionStep.Commented,
         "decision" => Decision.Advance,
         "terms" => _terms,
         "first" => new FirstAssessment(TestTeam.Draft(new FixedPart(_asked.Id)), _terms),
@@ -241,9 +241,9 @@ internal sealed class TeamThings
         "wanted" => NoticeKinds.None,
         "index" => 0,
         "draft" => SetDefinition.Empty,
-        "basis" when method.DeclaringType == typeof(TeamItems) => _item.ContentHash,
-        "basis" when method.DeclaringType == typeof(ItemHistories) => _item.Source,
-        "basis" or "source" when method.DeclaringType == typeof(ItemAutosave) => _item.Source,
+        "basis" when method.DeclaringType == typeof(TeamQuestionStore) => _item.ContentHash,
+        "basis" when method.DeclaringType == typeof(TeamQuestionHistories) => _item.Source,
+        "basis" or "source" when method.DeclaringType == typeof(TeamQuestionAutosave) => _item.Source,
         "basis" when method.DeclaringType == typeof(SetDiscards) => Basis,
         "update" => new SetUpdateRequest(Basis),
         "applied" => new AppliedUpdate(Team.Id, Guid.Empty, []),

@@ -1,10 +1,10 @@
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Grading;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.People.Table;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Data.Tests.Accounts;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Shortcuts;
@@ -99,7 +99,7 @@ internal sealed class TestTeam
     public async Task<Question> Writes(string keys, string body, string? known = null)
     {
         var question = Parse(keys, body, known ?? Database.Own.NewIds().First());
-        await Database.TeamItems.Save(Curator, Id, question, Learner.Cancel);
+        await Database.TeamQuestions.Save(Curator, Id, question, Learner.Cancel);
         await Approves(question);
         return question;
     }
@@ -115,10 +115,10 @@ internal sealed class TestTeam
     /// <summary>Sends a draft for review, and publishes it as a second member.</summary>
     public async Task Approves(Question question)
     {
-        await Database.TeamItems.ApplyStep(
-            Curator, Id, question.Id, question.ContentHash, ItemStep.SentToReview, "", Learner.Cancel);
-        Assert.Equal(TeamOutcome.Succeeded, await Database.TeamItems.ApplyStep(
-            Reviewer, Id, question.Id, question.ContentHash, ItemStep.Published, "", Learner.Cancel));
+        await Database.TeamQuestions.ApplyStep(
+            Curator, Id, question.Id, question.ContentHash, TeamQuestionStep.SentToReview, "", Learner.Cancel);
+        Assert.Equal(TeamOutcome.Succeeded, await Database.TeamQuestions.ApplyStep(
+            Reviewer, Id, question.Id, question.ContentHash, TeamQuestionStep.Published, "", Learner.Cancel));
 
         // IDs are time-ordered.
         Database.Clock.Advance(TimeSpan.FromMilliseconds(1));

@@ -3,8 +3,8 @@ using Interview.Data.Accounts;
 using Interview.Data.Questions;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Web.Hiring.TeamQuestions;
 using Interview.Web.Hiring.TeamQuestions.Editing;
@@ -43,9 +43,10 @@ internal static class TeamSetup
         var own = new List<SetPart>();
         foreach (var (prompt, id) in prompts.Zip(questions.NewIds()))
         {
-            var text = ItemText.WithId(id, QuestionFormParser.Normalize($"{prompt}\n- [ ] A mutex\n- [x] A lease"));
+            var text = TeamQuestionText.WithId(
+                id, QuestionFormParser.Normalize($"{prompt}\n- [ ] A mutex\n- [x] A lease"));
             var question = questions.Parse(id, text).Question!;
-            var outcome = await services.GetRequiredService<TeamItems>().Save(owner, teamId, question, Cancel);
+            var outcome = await services.GetRequiredService<TeamQuestionStore>().Save(owner, teamId, question, Cancel);
             Assert.Equal(TeamOutcome.Succeeded, outcome);
             own.Add(new FixedPart(id));
         }

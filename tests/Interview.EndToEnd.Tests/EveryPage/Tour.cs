@@ -8,11 +8,11 @@ using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Grading;
 using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Keys;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Data.Tests.Partners;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Visitors;
@@ -216,7 +216,7 @@ internal sealed partial class Tour(IServiceProvider services)
         }
 
         var item = Written();
-        Assert.Equal(TeamOutcome.Succeeded, await GetService<TeamItems>().Save(_owner, _team, item, Cancel));
+        Assert.Equal(TeamOutcome.Succeeded, await GetService<TeamQuestionStore>().Save(_owner, _team, item, Cancel));
         _samples["/teams/{}"] = [$"/teams/{_team}"];
         _samples["/teams/{}/items/{}"] = [$"/teams/{_team}/items/{item.Id.Split('/')[1]}"];
         _samples["/teams/join/{}"] = [$"/teams/join/{await teams.Invite(_owner, _team, TeamRole.Viewer, Cancel)}"];

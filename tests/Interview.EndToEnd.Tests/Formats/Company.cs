@@ -10,7 +10,6 @@ using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Grading;
 using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Keys;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Messages;
@@ -19,6 +18,7 @@ using Interview.Data.Teams.People;
 using Interview.Data.Teams.Records;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Data.Teams.Updates;
 using Interview.Data.Teams.Webhooks;
 using Interview.Data.Tests.Shortcuts;
@@ -233,16 +233,18 @@ internal sealed class Company(IServiceProvider services)
     private async Task<Question> Publish(Guid author, Guid reader, Guid team, string id, string text)
     {
         await GetService<TeamStore>().RequireApproval(author, team, isWanted: true, Cancel);
-        var items = GetService<TeamItems>();
+        var questionStore = GetService<TeamQuestionStore>();
         var read = GetService<OwnQuestions>().Parse(
             id, text.Replace("title:", $"id: {id}\ntitle:", StringComparison.Ordinal));
         Assert.True(read.Question is not null, read.Problem);
-        Assert.Equal(TeamOutcome.Succeeded, await items.Save(author, team, read.Question, Cancel));
+        Assert.Equal(TeamOutcome.Succeeded, await questionStore.Save(author, team, read.Question, Cancel));
         var hash = read.Question.ContentHash;
         Assert.Equal(
-            TeamOutcome.Succeeded, await items.ApplyStep(author, team, id, hash, ItemStep.SentToReview, "", Cancel));
+            TeamOutcome.Succeeded,
+            await questionStore.ApplyStep(author, team, id, hash, TeamQuestionStep.SentToReview, "", Cancel));
         Assert.Equal(
-            TeamOutcome.Succeeded, await items.ApplyStep(reader, team, id, hash, ItemStep.Published, "", Cancel));
+            TeamOutcome.Succeeded,
+            await questionStore.ApplyStep(reader, team, id, hash, TeamQuestionStep.Published, "", Cancel));
 
         // Otherwise, sets would need approval, too.
         await GetService<TeamStore>().RequireApproval(author, team, isWanted: false, Cancel);

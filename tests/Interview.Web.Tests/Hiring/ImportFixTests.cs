@@ -1,6 +1,6 @@
 using Bunit;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Questions.Kinds;
 using Interview.Web.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
@@ -95,9 +95,12 @@ public sealed class ImportFixTests(SmallApp app)
 
         Assert.Contains("This question is also in “First”.", preview, StringComparison.Ordinal);
         Assert.Empty(unchosen!.Questions);
-        var items = (await app.Services.GetRequiredService<TeamItems>().ListForTeam(member.Id, team, Cancel))!;
+        var teamQuestions =
+            (await app.Services.GetRequiredService<TeamQuestionStore>().ListForTeam(member.Id, team, Cancel))!;
         Assert.Equal(
-            (count, key), (items.Count, items.Single(item => item.Question.Id == shared).Question.RightAnswer.Plain));
+            (count, key),
+            (teamQuestions.Count, teamQuestions.Single(
+                teamQuestion => teamQuestion.Question.Id == shared).Question.RightAnswer.Plain));
     }
 
     private async Task<ImportTab> Open()

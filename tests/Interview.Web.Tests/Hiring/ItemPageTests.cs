@@ -27,7 +27,7 @@ public sealed class ItemPageTests(SmallApp app)
 
         """;
 
-    private ItemValidator Lint => app.Services.GetRequiredService<ItemValidator>();
+    private TeamQuestionValidator Lint => app.Services.GetRequiredService<TeamQuestionValidator>();
 
     [Theory]
     [InlineData("")]
@@ -38,7 +38,7 @@ public sealed class ItemPageTests(SmallApp app)
         var team = await author.CreatesTeam();
         var (question, _) = await author.Writes(team, Checked);
 
-        var page = await author.Browser.Page($"{team}/items/{ItemIds.ToSlug(question!.Id)}{suffix}");
+        var page = await author.Browser.Page($"{team}/items/{TeamQuestionIds.ToSlug(question!.Id)}{suffix}");
 
         Assert.Equal("Two of three", page.QuerySelector(".question-pane h2")!.TextContent);
     }
@@ -78,21 +78,21 @@ public sealed class ItemPageTests(SmallApp app)
     {
         var text = Checked.Replace("overlap: 1", expected, StringComparison.Ordinal);
 
-        var read = Lint.Validate(ItemIds.ToId($"{Guid.NewGuid():n}"), text);
+        var read = Lint.Validate(TeamQuestionIds.ToId($"{Guid.NewGuid():n}"), text);
 
         Assert.Null(read.Problem);
-        Assert.Equal(new ItemClaim(says, holds), Assert.Single(read.Claims));
+        Assert.Equal(new TeamQuestionClaim(says, holds), Assert.Single(read.Claims));
     }
 
     [Fact]
     public void Each_example_is_a_question_whose_answer_holds()
     {
-        var examples = ItemExamples.List(app.Services.GetRequiredService<QuestionBank>());
+        var examples = TeamQuestionExamples.List(app.Services.GetRequiredService<QuestionBank>());
 
         Assert.True(examples.Length > 1);
         Assert.All(examples, example =>
         {
-            var read = Lint.Validate(ItemIds.ToId($"{Guid.NewGuid():n}"), example.Text);
+            var read = Lint.Validate(TeamQuestionIds.ToId($"{Guid.NewGuid():n}"), example.Text);
             Assert.NotNull(read.Question);
             Assert.All(read.Claims, claim => Assert.True(claim.Holds, claim.Text));
         });
@@ -105,7 +105,8 @@ public sealed class ItemPageTests(SmallApp app)
 
         Assert.Null(read.Problem);
         Assert.Equal(
-            new ItemClaim("Confirmed: the simulator can grade this drill.", Holds: true), Assert.Single(read.Claims));
+            new TeamQuestionClaim("Confirmed: the simulator can grade this drill.", Holds: true),
+            Assert.Single(read.Claims));
     }
 
     [Fact]
@@ -114,7 +115,7 @@ public sealed class ItemPageTests(SmallApp app)
         var read = Read(Varied("5..12"));
 
         Assert.Equal(
-            new ItemClaim("Candidates get one of 8 variants.", Holds: true), Assert.Single(read.Claims));
+            new TeamQuestionClaim("Candidates get one of 8 variants.", Holds: true), Assert.Single(read.Claims));
         Assert.Contains(
             "Only 4 combinations of the values make a question; 8 are needed.",
             Assert.Single(Read(Varied("5..8")).Claims).Text,
@@ -140,7 +141,7 @@ public sealed class ItemPageTests(SmallApp app)
     {
         var text = Checked.Replace("level: 2", "level: 9", StringComparison.Ordinal);
 
-        var read = Lint.Validate(ItemIds.ToId($"{Guid.NewGuid():n}"), text);
+        var read = Lint.Validate(TeamQuestionIds.ToId($"{Guid.NewGuid():n}"), text);
 
         Assert.Null(read.Question);
         Assert.StartsWith("Line 5: ", read.Problem, StringComparison.Ordinal);
@@ -150,6 +151,6 @@ public sealed class ItemPageTests(SmallApp app)
         TeamApp.Majority.Replace("[5, 7, 9, 1234567]", values, StringComparison.Ordinal);
 
     /// <summary>Reads the text of a file of the bank.</summary>
-    private ItemValidationResult Read(string file) =>
-        Lint.Validate(ItemIds.ToId($"{Guid.NewGuid():n}"), ItemText.WithoutId(file));
+    private TeamQuestionValidationResult Read(string file) =>
+        Lint.Validate(TeamQuestionIds.ToId($"{Guid.NewGuid():n}"), TeamQuestionText.WithoutId(file));
 }

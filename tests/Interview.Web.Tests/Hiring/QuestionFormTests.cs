@@ -37,7 +37,7 @@ public sealed class QuestionFormTests(App app)
     [InlineData("> 5 ms 🙂")]
     public void A_title_stays_text(string title)
     {
-        var form = QuestionFormParser.Parse(ItemText.Example)!;
+        var form = QuestionFormParser.Parse(TeamQuestionText.Example)!;
 
         form.Title = title;
 
@@ -84,7 +84,7 @@ public sealed class QuestionFormTests(App app)
     [InlineData("Call `a*b`", "Call a*b")]
     public void An_option_stays_as_typed(string typed, string shown)
     {
-        var form = QuestionFormParser.Parse(ItemText.Example)!;
+        var form = QuestionFormParser.Parse(TeamQuestionText.Example)!;
 
         form.Options[0].Text = typed;
 
@@ -135,5 +135,5 @@ public sealed class QuestionFormTests(App app)
     ];
 
     private Question Read(string text) =>
-        Bank.Restore("own/a", ItemText.WithId("own/a", QuestionFormParser.Normalize(text)));
+        Bank.Restore("own/a", TeamQuestionText.WithId("own/a", QuestionFormParser.Normalize(text)));
 }

@@ -1,7 +1,7 @@
 using Bunit;
 using Interview.Data.Teams;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Members;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Web.Accounts.Access;
 using Interview.Web.Hiring.TeamQuestions;
 using Interview.Web.Tests.Hosting;
@@ -51,11 +51,11 @@ public sealed class QuestionGridTests(SmallApp app) : IAsyncLifetime
 
         await Change(list, "Points for the selection", "4");
         await Click(list, "Apply");
-        var changed = (await ListItems()).Select(item => item.Question.Points).ToList();
+        var changed = (await ListItems()).Select(teamQuestion => teamQuestion.Question.Points).ToList();
         await Click(list, "Undo");
 
         Assert.Equal([4, 4], changed);
-        Assert.Equal([null, null], (await ListItems()).Select(item => item.Question.Points));
+        Assert.Equal([null, null], (await ListItems()).Select(teamQuestion => teamQuestion.Question.Points));
     }
 
     [Fact]
@@ -77,18 +77,19 @@ public sealed class QuestionGridTests(SmallApp app) : IAsyncLifetime
 
         await Change(OpenList(), "Points: Which", "4");
 
-        var item = (await ListItems())[0];
-        Assert.Equal(ItemState.Draft, item.State);
+        var teamQuestion = (await ListItems())[0];
+        Assert.Equal(TeamQuestionState.Draft, teamQuestion.State);
         Assert.Equal(
             TeamOutcome.ApprovalRequired,
-            await app.Services.GetRequiredService<ItemBatches>().Publish(_member.Id, _team, [item.Question], Cancel));
+            await app.Services.GetRequiredService<TeamQuestionBatches>()
+                .Publish(_member.Id, _team, [teamQuestion.Question], Cancel));
     }
 
     private static Task Click<T>(IRenderedComponent<T> component, string text)
         where T : IComponent =>
         component.FindAll("button").First(button => button.TextContent.Trim() == text).ClickAsync(new());
 
-    private static Task Change(IRenderedComponent<ItemList> list, string label, string value) => list
+    private static Task Change(IRenderedComponent<TeamQuestionList> list, string label, string value) => list
         .FindAll("[type=text], select")
         .Single(field => (field.GetAttribute("aria-label") ?? field.PreviousElementSibling!.TextContent)
             .StartsWith(label, StringComparison.Ordinal))
@@ -105,14 +106,14 @@ public sealed class QuestionGridTests(SmallApp app) : IAsyncLifetime
         return context;
     }
 
-    private IRenderedComponent<ItemList> OpenList()
+    private IRenderedComponent<TeamQuestionList> OpenList()
     {
-        var rendered = OpenTab().Render<ItemList>(
+        var rendered = OpenTab().Render<TeamQuestionList>(
             parameters => parameters.Add(list => list.TeamId, _team).Add(list => list.User, _member.Id));
         rendered.WaitForElement("tbody input");
         return rendered;
     }
 
-    private async Task<IReadOnlyList<TeamItem>> ListItems() =>
-        (await app.Services.GetRequiredService<TeamItems>().ListForTeam(_member.Id, _team, Cancel))!;
+    private async Task<IReadOnlyList<TeamQuestion>> ListItems() =>
+        (await app.Services.GetRequiredService<TeamQuestionStore>().ListForTeam(_member.Id, _team, Cancel))!;
 }

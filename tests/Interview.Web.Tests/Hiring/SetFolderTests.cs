@@ -2,8 +2,8 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using Interview.Data.Questions;
 using Interview.Data.Teams;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Exchange;
 using Interview.Questions;
@@ -26,7 +26,7 @@ public sealed class SetFolderTests(SmallApp app)
 
     private QuestionSets Sets => app.Services.GetRequiredService<QuestionSets>();
 
-    private TeamItems Items => app.Services.GetRequiredService<TeamItems>();
+    private TeamQuestionStore QuestionStore => app.Services.GetRequiredService<TeamQuestionStore>();
 
     [Fact]
     public async Task A_set_comes_back_from_its_folder_as_it_was()
@@ -42,7 +42,7 @@ public sealed class SetFolderTests(SmallApp app)
         var after = (await Sets.Find(member.Id, team, set, Cancel))!;
         Assert.Equal(before.Title, after.Title);
         Assert.Equal(JsonSerializer.Serialize(before.Draft), JsonSerializer.Serialize(after.Draft));
-        Assert.Equal(own, Assert.Single((await Items.ListForTeam(member.Id, team, Cancel))!).Question.Id);
+        Assert.Equal(own, Assert.Single((await QuestionStore.ListForTeam(member.Id, team, Cancel))!).Question.Id);
     }
 
     [Fact]
@@ -77,9 +77,9 @@ public sealed class SetFolderTests(SmallApp app)
         await Import(member, other, zip);
         await Import(member, other, zip);
 
-        var here = Assert.Single((await Items.ListForTeam(member.Id, team, Cancel))!);
+        var here = Assert.Single((await QuestionStore.ListForTeam(member.Id, team, Cancel))!);
         Assert.Equal((own, "A refund arrives late"), (here.Question.Id, here.Question.Title));
-        var there = Assert.Single((await Items.ListForTeam(member.Id, other, Cancel))!);
+        var there = Assert.Single((await QuestionStore.ListForTeam(member.Id, other, Cancel))!);
         Assert.NotEqual(own, there.Question.Id);
         var copy = Assert.Single((await Sets.ListForTeam(member.Id, other, Cancel))!);
         var draft = (await Sets.Find(member.Id, other, copy.Id, Cancel))!.Draft;
@@ -97,7 +97,8 @@ public sealed class SetFolderTests(SmallApp app)
 
         await Import(member, team, Zip(files.Add("questions/copy.md", copy)));
 
-        var questions = (await Items.ListForTeam(member.Id, team, Cancel))!.Select(item => item.Question).ToList();
+        var questions = (await QuestionStore.ListForTeam(member.Id, team, Cancel))!.Select(
+            teamQuestion => teamQuestion.Question).ToList();
         Assert.Equal(2, questions.Count);
         Assert.Equal("A refund arrives twice", questions.Single(question => question.Id == own).Title);
     }
@@ -127,7 +128,8 @@ public sealed class SetFolderTests(SmallApp app)
     public async Task A_new_question_in_another_place_is_told_its_folder(string path)
     {
         var (member, team, _, _) = await Team();
-        var zip = Zip([new("set.md", $"# Senior\n\n## Core\n\n- [New]({path})\n"), new(path, ItemText.Example)]);
+        var zip = Zip(
+            [new("set.md", $"# Senior\n\n## Core\n\n- [New]({path})\n"), new(path, TeamQuestionText.Example)]);
 
         await using var tab = new ImportTab(app.Services, member.Id, team);
         await tab.Upload(zip, "set.zip");
@@ -173,7 +175,7 @@ public sealed class SetFolderTests(SmallApp app)
         async Task<(string Title, int Sections, bool HasEdit)> Describe()
         {
             var stored = (await Sets.Find(member.Id, team, set, Cancel))!;
-            var source = (await Items.Find(member.Id, team, own, Cancel))!.LatestSource;
+            var source = (await QuestionStore.Find(member.Id, team, own, Cancel))!.LatestSource;
             return (stored.Title, stored.Draft.Sections.Length, source.Contains("later.", StringComparison.Ordinal));
         }
     }
@@ -189,7 +191,7 @@ public sealed class SetFolderTests(SmallApp app)
         Assert.Equal("Import undone.", await (await tab.Save())!.Undo());
 
         Assert.Empty((await Sets.ListForTeam(member.Id, other, Cancel))!);
-        Assert.Empty((await Items.ListForTeam(member.Id, other, Cancel))!);
+        Assert.Empty((await QuestionStore.ListForTeam(member.Id, other, Cancel))!);
     }
 
     [Fact]
@@ -197,15 +199,16 @@ public sealed class SetFolderTests(SmallApp app)
     {
         var (member, team, own, set) = await Team();
         var files = await Download(member, team, set);
-        var question = (await Items.Find(member.Id, team, own, Cancel))!.Question;
-        await app.Services.GetRequiredService<ItemBatches>().Retire(member.Id, team, [question], Cancel);
+        var question = (await QuestionStore.Find(member.Id, team, own, Cancel))!.Question;
+        await app.Services.GetRequiredService<TeamQuestionBatches>().Retire(member.Id, team, [question], Cancel);
 
         var later = await Download(member, team, set);
         await Import(member, team, Zip(files.SetItem(SetMarkdown.GetPath(own), $"{question.Source}\nEdited.\n")));
 
         Assert.Equal([SetMarkdown.FileName], later.Keys);
         Assert.DoesNotContain(own, later[SetMarkdown.FileName], StringComparison.Ordinal);
-        Assert.Equal(ItemState.Retired, Assert.Single((await Items.ListForTeam(member.Id, team, Cancel))!).State);
+        Assert.Equal(TeamQuestionState.Retired, Assert.Single(
+            (await QuestionStore.ListForTeam(member.Id, team, Cancel))!).State);
     }
 
     [Fact]
@@ -259,9 +262,9 @@ public sealed class SetFolderTests(SmallApp app)
         var draft = (await Sets.Find(member.Id, team, set, Cancel))!.Draft;
         var extra = new SetSection("Extra", 1, 5, IsShuffled: false, [new FixedPart("replication/claim")]);
         await Sets.Save(member.Id, team, set, "Newer", draft with { Sections = draft.Sections.Add(extra) }, Cancel);
-        var text = ItemText.WithId(own, $"{ItemText.Example}\n\nWritten later.\n");
+        var text = TeamQuestionText.WithId(own, $"{TeamQuestionText.Example}\n\nWritten later.\n");
         var edited = app.Services.GetRequiredService<OwnQuestions>().Parse(own, text).Question!;
-        Assert.Equal(TeamOutcome.Succeeded, await Items.Save(member.Id, team, edited, Cancel));
+        Assert.Equal(TeamOutcome.Succeeded, await QuestionStore.Save(member.Id, team, edited, Cancel));
     }
 
     /// <summary>A team with a question of its own, and a set that has one of everything.</summary>
@@ -271,8 +274,8 @@ public sealed class SetFolderTests(SmallApp app)
         var team = Guid.Parse((await member.CreatesTeam()).Split('/')[^1]);
         var texts = app.Services.GetRequiredService<OwnQuestions>();
         var own = texts.NewIds().First();
-        var question = texts.Parse(own, ItemText.WithId(own, ItemText.Example)).Question!;
-        Assert.Equal(TeamOutcome.Succeeded, await Items.Save(member.Id, team, question, Cancel));
+        var question = texts.Parse(own, TeamQuestionText.WithId(own, TeamQuestionText.Example)).Question!;
+        Assert.Equal(TeamOutcome.Succeeded, await QuestionStore.Save(member.Id, team, question, Cancel));
         var draft = new SetDefinition(
             [
                 new SetSection("Core [1] #a", 2.5, 30, IsShuffled: true, [

@@ -13,7 +13,7 @@ namespace Interview.Web.Tests.Hiring;
 
 public sealed class TeamExerciseTests(ExerciseApp app) : IClassFixture<ExerciseApp>
 {
-    private static readonly string Text = ItemText.WithoutId(CodeSamples.Exercise);
+    private static readonly string Text = TeamQuestionText.WithoutId(CodeSamples.Exercise);
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -29,7 +29,7 @@ public sealed class TeamExerciseTests(ExerciseApp app) : IClassFixture<ExerciseA
 
         var line = wrong.Split('\n').IndexOf("```python") + 1;
         Assert.StartsWith($"Line {line}: The starter code already passes.", problem, StringComparison.Ordinal);
-        var page = await author.Browser.Page($"{team}/items/{ItemIds.ToSlug(saved!.Id)}");
+        var page = await author.Browser.Page($"{team}/items/{TeamQuestionIds.ToSlug(saved!.Id)}");
         Has(page, "Write the code", "secret_counter", "No lock at all");
     }
 

@@ -1,9 +1,9 @@
 using Bunit;
 using Interview.Data.Questions;
 using Interview.Data.Teams;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Questions.Kinds.Open;
 using Interview.Questions.Tests;
@@ -99,10 +99,11 @@ public sealed class TeamImportTests(SmallApp app) : IAsyncLifetime
         var again = await _tab.Import(Sheet);
         var set = await CreateSet(again);
 
-        var items = await ListItems();
+        var teamQuestions = await ListItems();
         Assert.Equal("Your team already had 2 of these questions.", again.Note);
-        Assert.Equal(items.Select(item => item.Question.Id), again.Questions.Select(question => question.Id));
-        Assert.Single(Assert.IsType<OpenQuestion>(items[1].Question).Rubric);
+        Assert.Equal(teamQuestions.Select(teamQuestion => teamQuestion.Question.Id), again.Questions.Select(
+            question => question.Id));
+        Assert.Single(Assert.IsType<OpenQuestion>(teamQuestions[1].Question).Rubric);
         var check = await app.Services.GetRequiredService<QuestionSets>().Check(_member.Id, _team, set, Cancel);
         Assert.Empty(check!.Faults);
     }
@@ -178,8 +179,8 @@ public sealed class TeamImportTests(SmallApp app) : IAsyncLifetime
         await _tab.Save();
 
         Assert.Contains("1 changed, 1 unchanged.", lead, StringComparison.Ordinal);
-        var after = (await ListItems()).Select(item => item.Question).ToList();
-        Assert.Equal(before.Select(item => item.Question.Id), after.Select(question => question.Id));
+        var after = (await ListItems()).Select(teamQuestion => teamQuestion.Question).ToList();
+        Assert.Equal(before.Select(teamQuestion => teamQuestion.Question.Id), after.Select(question => question.Id));
         Assert.Equal(
             ("A mutex", 2.5, "CI/CD: locks", "numeric"),
             (after[0].RightAnswer.Plain, after[0].Points, after[0].TeamTopic, after[1].Kind));
@@ -193,7 +194,7 @@ public sealed class TeamImportTests(SmallApp app) : IAsyncLifetime
         await _tab.Import("Question,Answer\nWhy retry?,New");
 
         var question = Assert.IsType<OpenQuestion>(
-            Assert.Single(await ListItems(), item => item.Question.Title == "Why retry?").Question);
+            Assert.Single(await ListItems(), teamQuestion => teamQuestion.Question.Title == "Why retry?").Question);
         Assert.Equal(("New", 2), (question.ModelAnswer.Plain, question.Rubric.Length));
     }
 
@@ -214,14 +215,15 @@ public sealed class TeamImportTests(SmallApp app) : IAsyncLifetime
     public async Task A_retired_question_stays_retired()
     {
         var first = (await ListItems())[0].Question;
-        await app.Services.GetRequiredService<ItemBatches>().Retire(_member.Id, _team, [first], Cancel);
+        await app.Services.GetRequiredService<TeamQuestionBatches>().Retire(_member.Id, _team, [first], Cancel);
 
         await _tab.Upload($"{Header}{Lease}A\nHow many nodes?,,,3");
         var statuses = _tab.Statuses;
         await _tab.Save();
 
         Assert.Equal("Retired Unchanged", statuses);
-        Assert.Equal([ItemState.Retired, ItemState.Published], (await ListItems()).Select(item => item.State));
+        Assert.Equal([TeamQuestionState.Retired, TeamQuestionState.Published], (await ListItems()).Select(
+            teamQuestion => teamQuestion.State));
     }
 
     [Theory]
@@ -243,16 +245,18 @@ public sealed class TeamImportTests(SmallApp app) : IAsyncLifetime
     public async Task An_undo_restores_updated_questions_with_their_approval_and_removes_new_ones()
     {
         await app.Services.GetRequiredService<TeamStore>().RequireApproval(_member.Id, _team, true, Cancel);
-        var before = (await ListItems()).Select(item => (item.Question.Source, item.State)).ToList();
+        var before = (await ListItems()).Select(teamQuestion => (teamQuestion.Question.Source, teamQuestion.State))
+            .ToList();
         await _tab.Upload($"{Header}{Lease}A\nWhy?,,,Because\nHeading,,,Text");
         await _tab.Panel.Find("[aria-label='Add: Heading']").ChangeAsync(new ChangeEventArgs { Value = false });
         var added = await _tab.Save();
-        var imported = (await ListItems()).Select(item => item.State).ToList();
+        var imported = (await ListItems()).Select(teamQuestion => teamQuestion.State).ToList();
 
         var message = await added!.Undo();
 
-        Assert.Equal([ItemState.Draft, ItemState.Published, ItemState.Draft], imported);
-        Assert.Equal(before, (await ListItems()).Select(item => (item.Question.Source, item.State)));
+        Assert.Equal([TeamQuestionState.Draft, TeamQuestionState.Published, TeamQuestionState.Draft], imported);
+        Assert.Equal(
+            before, (await ListItems()).Select(teamQuestion => (teamQuestion.Question.Source, teamQuestion.State)));
         Assert.Equal("Import undone.", message);
     }
 
@@ -264,7 +268,7 @@ public sealed class TeamImportTests(SmallApp app) : IAsyncLifetime
 
         await added.Undo();
 
-        Assert.Equal(ItemState.Retired, Assert.Single((await ListItems()).Skip(2)).State);
+        Assert.Equal(TeamQuestionState.Retired, Assert.Single((await ListItems()).Skip(2)).State);
     }
 
     [Fact]
@@ -274,7 +278,8 @@ public sealed class TeamImportTests(SmallApp app) : IAsyncLifetime
         await AddKeys(index: 2, "points: 4");
 
         Assert.Contains("wasn't undone", await added.Undo(), StringComparison.Ordinal);
-        Assert.Equal(["A mutex", "3", "Because"], (await ListItems()).Select(item => item.Question.RightAnswer.Plain));
+        Assert.Equal(["A mutex", "3", "Because"], (await ListItems()).Select(
+            teamQuestion => teamQuestion.Question.RightAnswer.Plain));
     }
 
     [Fact]
@@ -297,8 +302,9 @@ public sealed class TeamImportTests(SmallApp app) : IAsyncLifetime
         var before = (await ListItems())[index].Question;
         var source = before.Source.Insert("---\n".Length, $"{keys}\n");
         var after = app.Services.GetRequiredService<OwnQuestions>().Parse(before.Id, source).Question!;
-        var items = app.Services.GetRequiredService<TeamItems>();
-        Assert.Equal(TeamOutcome.Succeeded, await items.Replace(_member.Id, _team, before.ContentHash, after, Cancel));
+        var questionStore = app.Services.GetRequiredService<TeamQuestionStore>();
+        Assert.Equal(
+            TeamOutcome.Succeeded, await questionStore.Replace(_member.Id, _team, before.ContentHash, after, Cancel));
     }
 
     private async Task<Guid> CreateSet(AddedImport import)
@@ -312,8 +318,8 @@ public sealed class TeamImportTests(SmallApp app) : IAsyncLifetime
     }
 
     private async Task<IEnumerable<string>> ListPrompts() =>
-        (await ListItems()).Select(item => item.Question.Prompt.Plain);
+        (await ListItems()).Select(teamQuestion => teamQuestion.Question.Prompt.Plain);
 
-    private async Task<IReadOnlyList<TeamItem>> ListItems() =>
-        (await app.Services.GetRequiredService<TeamItems>().ListForTeam(_member.Id, _team, Cancel))!;
+    private async Task<IReadOnlyList<TeamQuestion>> ListItems() =>
+        (await app.Services.GetRequiredService<TeamQuestionStore>().ListForTeam(_member.Id, _team, Cancel))!;
 }

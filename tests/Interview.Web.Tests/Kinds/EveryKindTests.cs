@@ -230,7 +230,8 @@ public sealed partial class EveryKindTests(TeamApp app)
     private static List<string> ReadList(IDocument page, string type) =>
         [.. page.QuerySelectorAll($".prompt > ol[type='{type}'] > li").Select(item => item.TextContent.Trim())];
 
-    private static string WithId(string id, string file) => ItemText.WithId(id, ItemText.WithoutId(file));
+    private static string WithId(string id, string file) =>
+        TeamQuestionText.WithId(id, TeamQuestionText.WithoutId(file));
 
     private string GetHash(string id, string file) =>
         Get<OwnQuestions>().Parse(id, WithId(id, file)).Question!.ContentHash;

@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using Interview.Data.Model;
 using Interview.Data.Sessions;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Data.Teams.Updates;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;

@@ -1,7 +1,7 @@
 using Interview.Data.Model;
 using Interview.Data.Sessions;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Questions;
 using Interview.Questions.Kinds.Open;
 using Microsoft.EntityFrameworkCore;

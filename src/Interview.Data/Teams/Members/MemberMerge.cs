@@ -30,7 +30,7 @@ internal static class MemberMerge
     {
         await ReplaceUserId(db.AuditEntries, nameof(AuditEntryRow.By));
         await ReplaceUserId(db.AuditEntries, nameof(AuditEntryRow.Subject));
-        await ReplaceUserId(db.ItemEvents, nameof(ItemEventRow.By));
+        await ReplaceUserId(db.TeamQuestionEvents, nameof(TeamQuestionEventRow.By));
         await ReplaceUserId(db.Decisions, nameof(DecisionRow.By));
         await ReplaceUserId(db.InterviewDecisions, nameof(InterviewDecisionRow.By));
         await db.QuestionSets.Where(row => row.ChangedBy == from)

@@ -1,6 +1,6 @@
 using Interview.Data.Model;
 using Interview.Data.Questions;
-using Interview.Data.Teams.Items;
+using Interview.Data.Teams.TeamQuestions;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Messages;
@@ -16,31 +16,31 @@ public sealed class OpenReviews(TeamAuthorizer authorizer, OwnQuestions own)
             var db = work.Db;
             var found = new List<OpenReview?>();
             var sets = await db.QuestionSets.Where(row => row.TeamId == teamId)
-                .Where(row => row.IsInReview || db.ItemEvents.Any(
-                    eventRow => eventRow.ItemId == row.Id && eventRow.Step == ItemStep.SentBack))
+                .Where(row => row.IsInReview || db.TeamQuestionEvents.Any(
+                    eventRow => eventRow.QuestionId == row.Id && eventRow.Step == TeamQuestionStep.SentBack))
                 .OrderBy(row => row.Id).ToListAsync(cancel);
             var items = await db.OwnQuestions
                 .Where(row => row.OwnerId == teamId && row.OwnerKind == OwnerKind.Organization)
-                .Where(row => row.State == ItemState.InReview || (row.State == ItemState.Draft && db.ItemEvents.Any(
-                    eventRow => eventRow.ItemId == row.Id && eventRow.Step == ItemStep.SentBack)))
+                .Where(row => row.State == TeamQuestionState.InReview || (row.State == TeamQuestionState.Draft && db.TeamQuestionEvents.Any(
+                    eventRow => eventRow.QuestionId == row.Id && eventRow.Step == TeamQuestionStep.SentBack)))
                 .OrderBy(row => row.Id).ToListAsync(cancel);
             var ids = sets.Select(row => row.Id).Concat(items.Select(row => row.Id)).ToList();
-            var events = await db.ItemEvents
-                .Where(eventRow => ids.Contains(eventRow.ItemId) && eventRow.Step != ItemStep.Commented)
+            var events = await db.TeamQuestionEvents
+                .Where(eventRow => ids.Contains(eventRow.QuestionId) && eventRow.Step != TeamQuestionStep.Commented)
                 .OrderBy(eventRow => eventRow.Id).ToListAsync(cancel);
-            var steps = events.ToLookup(eventRow => eventRow.ItemId);
+            var steps = events.ToLookup(eventRow => eventRow.QuestionId);
             found.AddRange(sets.Select(row => FindForSet(work, row, [.. steps[row.Id]])));
             found.AddRange(items.Select(row => FindForItem(work, row, [.. steps[row.Id]])));
             return [.. found.OfType<OpenReview>()];
         }, cancel);
 
-    private static OpenReview? FindForSet(TeamContext work, QuestionSetRow row, List<ItemEventRow> steps)
+    private static OpenReview? FindForSet(TeamContext work, QuestionSetRow row, List<TeamQuestionEventRow> steps)
     {
         var kind = GetSetNotice(work, row, steps);
         return kind == NoticeKinds.None ? null : new OpenReview(kind, row.Id, row.Title, IsSet: true);
     }
 
-    private static NoticeKinds GetSetNotice(TeamContext work, QuestionSetRow row, List<ItemEventRow> steps)
+    private static NoticeKinds GetSetNotice(TeamContext work, QuestionSetRow row, List<TeamQuestionEventRow> steps)
     {
         var isAuthor = row.ChangedBy == work.User;
         if (row.IsInReview)
@@ -59,9 +59,9 @@ public sealed class OpenReviews(TeamAuthorizer authorizer, OwnQuestions own)
     /// Returns the member's change request notice, if any. Change requests go to the author and to the member who
     /// requested the review.
     /// </summary>
-    private static NoticeKinds GetChangesNotice(TeamContext work, bool isAuthor, List<ItemEventRow> steps)
+    private static NoticeKinds GetChangesNotice(TeamContext work, bool isAuthor, List<TeamQuestionEventRow> steps)
     {
-        if (steps is not [.., var reviewRequest, { Step: ItemStep.SentBack }])
+        if (steps is not [.., var reviewRequest, { Step: TeamQuestionStep.SentBack }])
         {
             return NoticeKinds.None;
         }
@@ -70,13 +70,13 @@ public sealed class OpenReviews(TeamAuthorizer authorizer, OwnQuestions own)
         return isRecipient && work.Role.Allows(TeamRight.Curate) ? NoticeKinds.ChangesWanted : NoticeKinds.None;
     }
 
-    private OpenReview? FindForItem(TeamContext work, OwnQuestionRow row, List<ItemEventRow> steps)
+    private OpenReview? FindForItem(TeamContext work, OwnQuestionRow row, List<TeamQuestionEventRow> steps)
     {
         var isAuthor = steps.Exists(
-            eventRow => eventRow.Step == ItemStep.Written
+            eventRow => eventRow.Step == TeamQuestionStep.Written
                 && eventRow.ContentHash == row.ContentHash
                 && eventRow.By == work.User);
-        var kind = row.State == ItemState.InReview
+        var kind = row.State == TeamQuestionState.InReview
             ? GetApprovalNotice(isAuthor)
             : GetChangesNotice(work, isAuthor, steps);
         if (kind == NoticeKinds.None)

@@ -1,7 +1,7 @@
 using Interview.Data.Model;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Grading;
-using Interview.Data.Teams.Items;
+using Interview.Data.Teams.TeamQuestions;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Messages;
@@ -63,11 +63,11 @@ internal static class TeamNotifications
     }
 
     /// <summary>Reports a member's workflow step on a question or question set.</summary>
-    public static async Task NotifyStep(TeamContext work, Guid item, ItemStep step)
+    public static async Task NotifyStep(TeamContext work, Guid item, TeamQuestionStep step)
     {
-        if (step is ItemStep.SentToReview or ItemStep.SentBack)
+        if (step is TeamQuestionStep.SentToReview or TeamQuestionStep.SentBack)
         {
-            var kind = step == ItemStep.SentBack ? NoticeKinds.ChangesWanted : NoticeKinds.ApprovalDue;
+            var kind = step == TeamQuestionStep.SentBack ? NoticeKinds.ChangesWanted : NoticeKinds.ApprovalDue;
             await NotifyOthers(work, kind, item);
         }
     }

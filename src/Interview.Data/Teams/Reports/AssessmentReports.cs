@@ -1,7 +1,7 @@
 using Interview.Data.Model;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Grading;
-using Interview.Data.Teams.Items;
+using Interview.Data.Teams.TeamQuestions;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Reports;

@@ -3,9 +3,9 @@ using Interview.Data.Model;
 using Interview.Data.Sessions;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Data.Teams.Webhooks;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;
@@ -18,7 +18,7 @@ namespace Interview.Data.Teams.Reports;
 /// </summary>
 public sealed class Corrections(
     TeamAuthorizer authorizer,
-    TeamItems items,
+    TeamQuestionStore questionStore,
     IQuestionSource bank,
     ReservedQuestionPolicy reserved,
     QuestionSnapshots questions,
@@ -249,7 +249,7 @@ public sealed class Corrections(
         var id = planner.Asked.Id;
         var published = bank.FindPublic(id)
             ?? (await reserved.ListAllowed(work, bank, cancel)).FirstOrDefault(question => question.Id == id)
-            ?? (await items.ListPublished(work, cancel)).Find(question => question.Id == id);
+            ?? (await questionStore.ListPublished(work, cancel)).Find(question => question.Id == id);
         planner = planner with { Running = running };
         return planner.PlanNext(request, published) is var (next, preview) ? (planner, next, preview) : null;
     }

@@ -2,14 +2,15 @@ using System.Collections.Immutable;
 using Interview.Data.Model;
 using Interview.Data.Questions;
 using Interview.Data.Sessions;
-using Interview.Data.Teams.Items;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Questions.Kinds;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Reports;
 
 /// <summary>Finds a team's questions whose answer key was changed in an assessment, but not in the question.</summary>
-public sealed class OutdatedKeys(TeamAuthorizer authorizer, TeamItems items, QuestionSnapshots snapshots)
+public sealed class OutdatedKeys(
+    TeamAuthorizer authorizer, TeamQuestionStore questionStore, QuestionSnapshots snapshots)
 {
     /// <summary>
     /// Lists the questions with an outdated answer key. A question's latest correction applies until its prompt or
@@ -62,7 +63,7 @@ public sealed class OutdatedKeys(TeamAuthorizer authorizer, TeamItems items, Que
             return null;
         }
 
-        if (await items.FindQuestion(work, corrections.Key, cancel) is not ChoiceQuestion current)
+        if (await questionStore.FindQuestion(work, corrections.Key, cancel) is not ChoiceQuestion current)
         {
             return null;
         }

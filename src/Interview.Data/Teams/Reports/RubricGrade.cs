@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Items;
+using Interview.Data.Teams.TeamQuestions;
 
 namespace Interview.Data.Teams.Reports;
 
@@ -12,7 +12,7 @@ namespace Interview.Data.Teams.Reports;
 public sealed record RubricGrade([property: JsonPropertyName("Place")] int Place, ImmutableArray<int> Found)
 {
     /// <summary>The maximum length of a comment, in characters.</summary>
-    public const int MaxCommentLength = TeamItems.MaxCommentLength;
+    public const int MaxCommentLength = TeamQuestionStore.MaxCommentLength;
 
     /// <summary>The reviewer's comment on this answer, if any.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]

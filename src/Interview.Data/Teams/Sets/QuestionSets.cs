@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Interview.Data.Model;
 using Interview.Data.Sessions;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Members;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;
 
@@ -10,7 +10,10 @@ namespace Interview.Data.Teams.Sets;
 
 /// <summary>Manages teams' question sets: editable drafts and immutable published versions.</summary>
 public sealed class QuestionSets(
-    TeamAuthorizer authorizer, TeamItems items, IQuestionSource bank, ReservedQuestionPolicy reservedPolicy)
+    TeamAuthorizer authorizer,
+    TeamQuestionStore questionStore,
+    IQuestionSource bank,
+    ReservedQuestionPolicy reservedPolicy)
 {
     /// <summary>The maximum length of a title, in characters.</summary>
     public const int MaxTitleLength = 200;
@@ -203,7 +206,7 @@ public sealed class QuestionSets(
 
     /// <summary>Parses and caches the team's questions, which is too slow for the transaction that publishes.</summary>
     internal Task PreloadQuestions(Guid user, Guid teamId, CancellationToken cancel) =>
-        authorizer.Read(user, teamId, TeamRight.Review, work => items.ListPublished(work, cancel), cancel);
+        authorizer.Read(user, teamId, TeamRight.Review, work => questionStore.ListPublished(work, cancel), cancel);
 
     /// <summary>Publishes the draft as the next version, unless it has errors.</summary>
     internal async Task<SetCheck?> Publish(TeamContext work, Guid set)
@@ -320,7 +323,7 @@ public sealed class QuestionSets(
         var draft = ParseDraft(row);
         var stages = bank.MockQuestions.Where(draft.HasFixedQuestion);
         var reserved = await reservedPolicy.ListAllowed(work, bank, cancel);
-        var own = await items.ListPublished(work, cancel);
+        var own = await questionStore.ListPublished(work, cancel);
         return SnapshotBuilder.Build(draft, [.. own, .. stages, .. bank.QuestionsWithRetired, .. reserved]);
     }
 }

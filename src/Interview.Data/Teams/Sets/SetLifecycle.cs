@@ -72,7 +72,7 @@ public sealed class SetLifecycle(TeamAuthorizer authorizer)
             return false;
         }
 
-        await db.ItemEvents.Where(row => row.ItemId == set).ExecuteDeleteAsync();
+        await db.TeamQuestionEvents.Where(row => row.QuestionId == set).ExecuteDeleteAsync();
         return await db.QuestionSets.Where(row => row.Id == set).ExecuteDeleteAsync() > 0;
     }
 }

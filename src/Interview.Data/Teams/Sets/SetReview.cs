@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Interview.Data.Teams.Items;
+using Interview.Data.Teams.TeamQuestions;
 
 namespace Interview.Data.Teams.Sets;
 
@@ -9,4 +9,4 @@ namespace Interview.Data.Teams.Sets;
 /// <param name="ContentHash">The hash that identifies the draft's version.</param>
 /// <param name="Events">The set's history, oldest first.</param>
 public sealed record SetReview(
-    bool IsInReview, bool CanApprove, string ContentHash, ImmutableArray<ItemEvent> Events);
+    bool IsInReview, bool CanApprove, string ContentHash, ImmutableArray<TeamQuestionEvent> Events);

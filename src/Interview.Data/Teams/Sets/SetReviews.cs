@@ -1,5 +1,5 @@
 using Interview.Data.Model;
-using Interview.Data.Teams.Items;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Data.Teams.Updates;
 using Microsoft.EntityFrameworkCore;
 
@@ -20,7 +20,7 @@ public sealed class SetReviews(TeamAuthorizer authorizer, QuestionSets sets, Set
             }
 
             var canApprove = row.IsInReview && row.ChangedBy != user && work.Role.Allows(TeamRight.Review);
-            var events = await ItemEvents.List(work, set, cancel);
+            var events = await TeamQuestionEvents.List(work, set, cancel);
             return new SetReview(row.IsInReview, canApprove, HashForReview(row), [.. events]);
         }, cancel);
 
@@ -31,21 +31,22 @@ public sealed class SetReviews(TeamAuthorizer authorizer, QuestionSets sets, Set
     /// The hash of the draft that the member saw. The call fails if there's a newer draft.
     /// </param>
     /// <param name="step">
-    /// <see cref="ItemStep.Commented"/>, <see cref="ItemStep.SentBack"/>, or <see cref="ItemStep.Published"/>.
+    /// <see cref="TeamQuestionStep.Commented"/>, <see cref="TeamQuestionStep.SentBack"/>, or <see
+    /// cref="TeamQuestionStep.Published"/>.
     /// </param>
-    /// <param name="comment">The comment. Required only for <see cref="ItemStep.Commented"/>.</param>
+    /// <param name="comment">The comment. Required only for <see cref="TeamQuestionStep.Commented"/>.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public async Task<TeamOutcome> ApplyStep(
         Guid user,
         Guid teamId,
         Guid set,
         string contentHash,
-        ItemStep step,
+        TeamQuestionStep step,
         string comment,
         CancellationToken cancel = default)
     {
         SetUpdatePlan? plan = null;
-        if (step == ItemStep.Published)
+        if (step == TeamQuestionStep.Published)
         {
             await sets.PreloadQuestions(user, teamId, cancel);
             plan = await authorizer.Read(
@@ -55,7 +56,7 @@ public sealed class SetReviews(TeamAuthorizer authorizer, QuestionSets sets, Set
         return await authorizer.Write(user, teamId, TeamRight.Review, async work =>
         {
             await Lock(work, set);
-            if (ItemWorkflow.FindCommentRefusal(step, comment) is { } refusal)
+            if (TeamQuestionWorkflow.FindCommentRefusal(step, comment) is { } refusal)
             {
                 return refusal;
             }
@@ -88,7 +89,7 @@ public sealed class SetReviews(TeamAuthorizer authorizer, QuestionSets sets, Set
         if (updated == 1)
         {
             var draft = await QuestionSets.QuerySet(work, set).Select(row => row.Draft).SingleAsync();
-            await ItemEvents.Add(work, set, LinkKey.Hash(draft), ItemStep.SentToReview, "");
+            await TeamQuestionEvents.Add(work, set, LinkKey.Hash(draft), TeamQuestionStep.SentToReview, "");
         }
     }
 
@@ -120,21 +121,21 @@ public sealed class SetReviews(TeamAuthorizer authorizer, QuestionSets sets, Set
     }
 
     private async Task<TeamOutcome> SaveStep(
-        TeamContext work, QuestionSetRow set, ItemStep step, string comment, SetUpdatePlan? plan)
+        TeamContext work, QuestionSetRow set, TeamQuestionStep step, string comment, SetUpdatePlan? plan)
     {
-        if (step == ItemStep.Published && set.ChangedBy == work.User)
+        if (step == TeamQuestionStep.Published && set.ChangedBy == work.User)
         {
             return TeamOutcome.SelfApproval;
         }
 
-        var state = set.IsInReview ? ItemState.InReview : ItemState.Draft;
-        if (step is not (ItemStep.Commented or ItemStep.SentBack or ItemStep.Published)
-            || ItemWorkflow.GetNextState(state, step, work.Role) is not { } next)
+        var state = set.IsInReview ? TeamQuestionState.InReview : TeamQuestionState.Draft;
+        if (step is not (TeamQuestionStep.Commented or TeamQuestionStep.SentBack or TeamQuestionStep.Published)
+            || TeamQuestionWorkflow.GetNextState(state, step, work.Role) is not { } next)
         {
             return TeamOutcome.StepNotAllowed;
         }
 
-        if (step == ItemStep.Published)
+        if (step == TeamQuestionStep.Published)
         {
             var outcome = await Publish(work, set, plan);
             if (outcome != TeamOutcome.Succeeded)
@@ -144,8 +145,8 @@ public sealed class SetReviews(TeamAuthorizer authorizer, QuestionSets sets, Set
         }
 
         await QuestionSets.QuerySet(work, set.Id)
-            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.IsInReview, next == ItemState.InReview));
-        await ItemEvents.Add(work, set.Id, LinkKey.Hash(set.Draft), step, comment);
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.IsInReview, next == TeamQuestionState.InReview));
+        await TeamQuestionEvents.Add(work, set.Id, LinkKey.Hash(set.Draft), step, comment);
         return TeamOutcome.Succeeded;
     }
 }

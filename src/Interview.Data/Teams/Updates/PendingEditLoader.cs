@@ -1,8 +1,8 @@
 using Interview.Data.Model;
 using Interview.Data.Questions;
 using Interview.Data.Sessions;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Updates;
@@ -110,8 +110,9 @@ public sealed class PendingEditLoader(QuestionSets sets, QuestionSnapshots snaps
 
             var part = FindPart(rows, item);
             var edit = new SetEdit(EditEffect.Comparable, Title: null, "Not ready") { Part = part, QuestionId = id };
-            var inProgress = TeamItems.QueryRows(work).Where(row => row.Id == key && row.State != ItemState.Retired)
-                .Where(row => row.State != ItemState.Published || row.IncompleteSource != null);
+            var inProgress = TeamQuestionStore.QueryRows(work)
+                .Where(row => row.Id == key && row.State != TeamQuestionState.Retired)
+                .Where(row => row.State != TeamQuestionState.Published || row.IncompleteSource != null);
             if (part is FixedPart)
             {
                 edits.Add(edit);

@@ -1,15 +1,16 @@
 using System.Text.Json;
 using Interview.Data.Model;
 using Interview.Data.Questions;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Updates;
 
 /// <summary>Returns a set and its questions to what its invited candidates get.</summary>
-public sealed class SetDiscards(TeamAuthorizer authorizer, PendingEditLoader loader, OwnQuestions own, TeamItems items)
+public sealed class SetDiscards(
+    TeamAuthorizer authorizer, PendingEditLoader loader, OwnQuestions own, TeamQuestionStore questionStore)
 {
     /// <summary>Discards the pending edits, unless there are newer ones. A retired question stays retired.</summary>
     /// <param name="basis">The <see cref="PendingUpdate.Basis"/> that the member saw.</param>
@@ -44,7 +45,7 @@ public sealed class SetDiscards(TeamAuthorizer authorizer, PendingEditLoader loa
         return await authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Curate, async work =>
         {
             var found = await LockAndLoad(work, set, basis);
-            var outcome = found.Succeeded ? await items.Save(work, copies.Values) : found.Outcome;
+            var outcome = found.Succeeded ? await questionStore.Save(work, copies.Values) : found.Outcome;
             if (outcome != TeamOutcome.Succeeded)
             {
                 return outcome;
@@ -71,8 +72,9 @@ public sealed class SetDiscards(TeamAuthorizer authorizer, PendingEditLoader loa
             }
 
             var hashes = discarded.Questions.ConvertAll(question => question.RestoredHash);
-            var unchanged = await TeamItems.QueryRows(work).CountAsync(row =>
-                hashes.Contains(row.ContentHash) && row.IncompleteSource == null && row.State == ItemState.Published);
+            var unchanged = await TeamQuestionStore.QueryRows(work).CountAsync(row =>
+                hashes.Contains(row.ContentHash) && row.IncompleteSource == null
+                    && row.State == TeamQuestionState.Published);
             if (unchanged < hashes.Count || !SetMerge.AreEqual(QuestionSets.ParseDraft(set), discarded.Restored))
             {
                 return TeamOutcome.EditConflict;
@@ -93,8 +95,8 @@ public sealed class SetDiscards(TeamAuthorizer authorizer, PendingEditLoader loa
         foreach (var item in live.Items.IntersectBy(ids, item => item.Question, StringComparer.Ordinal))
         {
             var key = OwnQuestions.ParseKey(item.Question);
-            var edited = await TeamItems.QueryRows(work).SingleOrDefaultAsync(row => row.Id == key);
-            if (edited is null || edited.State == ItemState.Retired)
+            var edited = await TeamQuestionStore.QueryRows(work).SingleOrDefaultAsync(row => row.Id == key);
+            if (edited is null || edited.State == TeamQuestionState.Retired)
             {
                 continue;
             }
@@ -107,7 +109,7 @@ public sealed class SetDiscards(TeamAuthorizer authorizer, PendingEditLoader loa
                 Source = source,
                 ContentHash = LinkKey.Hash(source),
                 IncompleteSource = null,
-                State = ItemState.Published,
+                State = TeamQuestionState.Published,
             };
             await SaveQuestion(work, restored, "Discarded an edit.");
             discarded.Questions.Add((edited, restored.ContentHash));
@@ -119,9 +121,9 @@ public sealed class SetDiscards(TeamAuthorizer authorizer, PendingEditLoader loa
 
     private static async Task SaveQuestion(TeamContext work, OwnQuestionRow row, string comment)
     {
-        await ItemEvents.KeepTexts(work, [row.Id]);
+        await TeamQuestionEvents.KeepTexts(work, [row.Id]);
         work.Db.Entry(row with { ChangedAt = work.Now }).State = EntityState.Modified;
-        ItemEvents.AddUnsaved(work, row.Id, row.ContentHash, ItemStep.Written, comment);
+        TeamQuestionEvents.AddUnsaved(work, row.Id, row.ContentHash, TeamQuestionStep.Written, comment);
         await work.Db.SaveChangesAsync();
     }
 

@@ -3,8 +3,8 @@ using System.Text.Json.Nodes;
 using Interview.Data.Model;
 using Interview.Data.Sessions;
 using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Reports;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;
 

@@ -1,7 +1,7 @@
 using System.Collections.Frozen;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Mocks.Sessions;
 using Interview.Playback.Formatting;
 using Interview.Questions;
@@ -10,12 +10,13 @@ namespace Interview.Web.Hiring.Sets;
 
 /// <summary>Display text for the parts of a question set.</summary>
 /// <param name="bank">Supplies the topics and the built-in questions.</param>
-/// <param name="items">The team's own questions.</param>
+/// <param name="teamQuestions">The team's own questions.</param>
 /// <param name="team">The team. Without it, no reserved question is found.</param>
-public sealed class SetPartLabels(QuestionBank bank, IEnumerable<TeamItem> items, Team? team = null)
+public sealed class SetPartLabels(QuestionBank bank, IEnumerable<TeamQuestion> teamQuestions, Team? team = null)
 {
     private readonly FrozenDictionary<string, Question> _own =
-        items.ToFrozenDictionary(item => item.Question.Id, item => item.Question, StringComparer.Ordinal);
+        teamQuestions.ToFrozenDictionary(
+            teamQuestion => teamQuestion.Question.Id, teamQuestion => teamQuestion.Question, StringComparer.Ordinal);
 
     /// <summary>What a part asks, such as <c>3 of replication, mid-level to staff</c>.</summary>
     internal string Describe(SetPart part) => part switch

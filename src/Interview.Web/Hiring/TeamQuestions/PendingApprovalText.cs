@@ -1,5 +1,5 @@
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Members;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Web.Shared.Controls;
 
 namespace Interview.Web.Hiring.TeamQuestions;
@@ -12,21 +12,23 @@ internal static class PendingApprovalText
     /// <summary>
     /// Describes a question's pending approval. Returns null if there is none, or if its history wasn't loaded.
     /// </summary>
-    public static string? Describe(TeamItem item, Team team)
+    public static string? Describe(TeamQuestion teamQuestion, Team team)
     {
-        if (!team.ReviewsQuestions || item.State != ItemState.InReview)
+        if (!team.ReviewsQuestions || teamQuestion.State != TeamQuestionState.InReview)
         {
             return null;
         }
 
-        var request = item.Events.LastOrDefault(itemEvent => itemEvent.Step == ItemStep.SentToReview);
+        var request = teamQuestion.Events.LastOrDefault(
+            questionEvent => questionEvent.Step == TeamQuestionStep.SentToReview);
         if (request is null)
         {
             return null;
         }
 
         var approvers = team.Members
-            .Where(member => ItemButtons.ListSteps(item, member.Role, member.Email).Contains(ItemStep.Published))
+            .Where(member => TeamQuestionButtons.ListSteps(teamQuestion, member.Role, member.Email).Contains(
+                TeamQuestionStep.Published))
             .Select(member => member.Email ?? TeamRoleLabels.FormatWithArticle(member.Role))
             .ToList();
         var since = TimeText.FormatDate(TimeText.ToLocalDate(request.At));

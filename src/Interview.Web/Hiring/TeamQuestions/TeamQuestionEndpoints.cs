@@ -1,7 +1,7 @@
 using Interview.Data.Questions;
 using Interview.Data.Teams;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Reports;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Web.Hiring.TeamQuestions.Editing;
 using Microsoft.AspNetCore.Mvc;
 
@@ -19,11 +19,11 @@ internal static class TeamQuestionEndpoints
         [FromForm] string? basis,
         OutdatedKeys keys,
         OwnQuestions reader,
-        TeamItems items,
+        TeamQuestionStore questionStore,
         HttpContext context)
     {
         var user = context.GetMemberId();
-        var id = ItemIds.ToId(slug);
+        var id = TeamQuestionIds.ToId(slug);
         var url = $"/teams/{teamId}/items/{Uri.EscapeDataString(slug)}";
         var outdated = await keys.List(user, teamId, context.RequestAborted);
         if (outdated is null)
@@ -44,15 +44,15 @@ internal static class TeamQuestionEndpoints
             return TypedResults.LocalRedirect($"{url}/edit");
         }
 
-        var outcome = await items.Replace(user, teamId, basis ?? "", question);
+        var outcome = await questionStore.Replace(user, teamId, basis ?? "", question);
         if (outcome != TeamOutcome.Succeeded)
         {
             return TypedResults.LocalRedirect($"{url}/edit");
         }
 
         // This applies only to a draft, so it does nothing in a team without approval.
-        await items.ApplyStep(
-            user, teamId, id, question.ContentHash, ItemStep.SentToReview, "Fixed the answer key.");
+        await questionStore.ApplyStep(
+            user, teamId, id, question.ContentHash, TeamQuestionStep.SentToReview, "Fixed the answer key.");
         return TypedResults.LocalRedirect(url);
     }
 

@@ -3,10 +3,10 @@ using Interview.Data.Emails;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Grading;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Keys;
 using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Shortcuts;
 using Microsoft.Extensions.DependencyInjection;
@@ -86,15 +86,16 @@ public abstract class NewsTests(Database database)
         var (team, _) = await Assessment();
         var id = database.Own.NewIds().First();
         var item = database.Own.Parse(id, $"{id}: A question").Question!;
-        await database.TeamItems.Save(team.Curator, team.Id, item, Cancel);
+        await database.TeamQuestions.Save(team.Curator, team.Id, item, Cancel);
         database.Clock.Advance(TimeSpan.FromMinutes(1));
 
-        await database.TeamItems.ApplyStep(
-            team.Curator, team.Id, id, item.ContentHash, ItemStep.SentToReview, "", Cancel);
+        await database.TeamQuestions.ApplyStep(
+            team.Curator, team.Id, id, item.ContentHash, TeamQuestionStep.SentToReview, "", Cancel);
         var asked = await Waiting(team);
         var told = await ListNotified(team, NoticeKinds.ApprovalDue);
         database.Clock.Advance(TimeSpan.FromMinutes(1));
-        await database.TeamItems.ApplyStep(team.Reviewer, team.Id, id, item.ContentHash, ItemStep.SentBack, "", Cancel);
+        await database.TeamQuestions.ApplyStep(
+            team.Reviewer, team.Id, id, item.ContentHash, TeamQuestionStep.SentBack, "", Cancel);
 
         Assert.Equal(["Owner 1", "Reviewer 1"], told);
         Assert.Equal(["Reviewer ApprovalDue", "Owner ApprovalDue"], asked);
@@ -113,7 +114,8 @@ public abstract class NewsTests(Database database)
         var asked = await Waiting(team);
         database.Clock.Advance(TimeSpan.FromMinutes(1));
         var draft = (await database.SetReviews.Find(team.Owner, team.Id, set, Cancel))!.ContentHash;
-        await database.SetReviews.ApplyStep(team.Owner, team.Id, set, draft, ItemStep.SentBack, "Shorter", Cancel);
+        await database.SetReviews.ApplyStep(
+            team.Owner, team.Id, set, draft, TeamQuestionStep.SentBack, "Shorter", Cancel);
         var sentBack = await Waiting(team);
         await database.Sets.Save(team.Curator, team.Id, set, "Senior", SetDefinition.Empty, Cancel);
 

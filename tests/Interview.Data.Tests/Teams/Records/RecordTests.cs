@@ -261,7 +261,7 @@ public abstract class RecordTests(Database database)
         async Task<(int Assessments, int Sets, int Questions)> Sees(Guid user) => (
             (await database.Assessments.ListForTeam(user, team.Id, Cancel))!.Count,
             (await database.Sets.ListForTeam(user, team.Id, Cancel))!.Count,
-            (await database.TeamItems.ListForTeam(user, team.Id, Cancel))!.Count);
+            (await database.TeamQuestions.ListForTeam(user, team.Id, Cancel))!.Count);
     }
 
     private sealed record Sent(string Type, Dictionary<string, string> Data);

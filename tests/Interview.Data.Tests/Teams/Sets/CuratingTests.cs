@@ -1,8 +1,8 @@
 using Interview.Data.Teams;
 using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.People.Table;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Teams.Updates;
 
@@ -30,16 +30,16 @@ public abstract class CuratingTests(Database database)
     public async Task An_earlier_text_can_be_restored_and_so_can_the_one_that_it_replaced()
     {
         var test = await OpenTest.Create(database);
-        var (user, team, histories) = (test.Team.Curator, test.Team.Id, test.Get<ItemHistories>());
+        var (user, team, histories) = (test.Team.Curator, test.Team.Id, test.Get<TeamQuestionHistories>());
         var second = await test.Edit(OpenTest.Fixed);
         var third = await test.Edit("Which one?\n\n- [x] Zab\n- [ ] FTP");
 
         var stale = await histories.Restore(user, team, third.Id, "an older text", second.ContentHash, Cancel);
         var restored = await histories.Restore(user, team, third.Id, third.Source, second.ContentHash, Cancel);
 
-        var item = await test.FindItem();
+        var teamQuestion = await test.FindItem();
         Assert.Equal((TeamOutcome.EditConflict, TeamOutcome.Succeeded), (stale, restored));
-        Assert.Equal((second.Source, ItemState.Draft), (item.LatestSource, item.State));
+        Assert.Equal((second.Source, TeamQuestionState.Draft), (teamQuestion.LatestSource, teamQuestion.State));
         Assert.Equal(third.Source, (await histories.ListTexts(user, team, third.Id, Cancel))![third.ContentHash]);
         Assert.Equal(
             TeamOutcome.NotFound,
@@ -88,7 +88,7 @@ public abstract class CuratingTests(Database database)
             var text = question.Source.Replace("Raft", option, StringComparison.Ordinal);
             var edited = database.Own.Parse(question.Id, text).Question!;
             var edit = new AutosaveEdit(question.Source, edited, DateTimeOffset.MinValue);
-            return test.Get<ItemAutosave>().Save(test.Team.Curator, test.Team.Id, edit, Cancel);
+            return test.Get<TeamQuestionAutosave>().Save(test.Team.Curator, test.Team.Id, edit, Cancel);
         }
     }
 

@@ -1,7 +1,7 @@
 using Interview.Data.Crash;
 using Interview.Data.Teams;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Data.Teams.Updates;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Shortcuts;
@@ -84,16 +84,16 @@ public abstract class QuestionSetTests(Database database)
     public async Task An_import_is_saved_whole_or_not_at_all()
     {
         var (team, other) = (await TestTeam.Create(database), await TestTeam.Create(database));
-        var imports = database.Services.GetRequiredService<ItemImports>();
+        var imports = database.Services.GetRequiredService<TeamQuestionImports>();
         var questions = database.Own.NewIds().Take(2)
             .Select((id, index) => database.Own.Parse(id, $"{id}: Question {index}").Question!).ToList();
         Assert.Equal(
             TeamOutcome.Succeeded,
-            await database.TeamItems.Save(other.Curator, other.Id, questions[1], Learner.Cancel));
+            await database.TeamQuestions.Save(other.Curator, other.Id, questions[1], Learner.Cancel));
         var imported = new ImportedSet(new SetDraft("Senior", SetDefinition.Empty));
 
         Assert.Equal(TeamOutcome.NotFound, (await Save(imported, questions)).Outcome);
-        Assert.Empty((await database.TeamItems.ListForTeam(team.Viewer, team.Id, Learner.Cancel))!);
+        Assert.Empty((await database.TeamQuestions.ListForTeam(team.Viewer, team.Id, Learner.Cancel))!);
         Assert.Empty((await Sets.ListForTeam(team.Viewer, team.Id, Learner.Cancel))!);
 
         await Save(imported, [questions[0]]);
@@ -104,14 +104,20 @@ public abstract class QuestionSetTests(Database database)
 
         Assert.Equal(TeamOutcome.EditConflict, (await Save(renamed, [])).Outcome);
         Assert.Equal("Staff", Assert.Single((await Sets.ListForTeam(team.Viewer, team.Id, Learner.Cancel))!).Title);
-        var item = Assert.Single((await database.TeamItems.ListForTeam(team.Viewer, team.Id, Learner.Cancel))!);
-        Assert.Equal((questions[0].Id, ItemState.Draft), (item.Question.Id, item.State));
+        var teamQuestion = Assert.Single(
+            (await database.TeamQuestions.ListForTeam(team.Viewer, team.Id, Learner.Cancel))!);
+        Assert.Equal((questions[0].Id, TeamQuestionState.Draft), (teamQuestion.Question.Id, teamQuestion.State));
         var log = (await database.Audit.ListPage(team.Owner, team.Id, page: 1, size: 50, Learner.Cancel))!;
         Assert.Equal(
             ["1", "1"], log.Where(entry => entry.Act == TeamAction.ImportedSet).Select(entry => entry.Detail));
 
-        Task<TeamResult<ItemImport>> Save(ImportedSet set, List<Question> added) => imports.Save(
-            team.Curator, team.Id, "set.zip", [.. added.Select(one => new ItemEdit(one, null))], set, Learner.Cancel);
+        Task<TeamResult<TeamQuestionImport>> Save(ImportedSet set, List<Question> added) => imports.Save(
+            team.Curator,
+            team.Id,
+            "set.zip",
+            [.. added.Select(one => new TeamQuestionEdit(one, null))],
+            set,
+            Learner.Cancel);
     }
 
     /// <summary>A question of the bank that no other test edits.</summary>

@@ -1,7 +1,7 @@
 using Interview.Data.Crash;
 using Interview.Data.Teams;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Shortcuts;
 
@@ -18,16 +18,19 @@ public abstract class SetReviewTests(Database database)
 
         Assert.Equal((true, false), (own.IsInReview, own.CanApprove));
         Assert.Equal(
-            TeamOutcome.SelfApproval, await Take(team, team.Curator, set, own.ContentHash, ItemStep.Published));
+            TeamOutcome.SelfApproval, await Take(team, team.Curator, set, own.ContentHash, TeamQuestionStep.Published));
         Assert.True(review.CanApprove);
         Assert.Equal(
-            TeamOutcome.Succeeded, await Take(team, team.Reviewer, set, review.ContentHash, ItemStep.Published));
+            TeamOutcome.Succeeded,
+            await Take(team, team.Reviewer, set, review.ContentHash, TeamQuestionStep.Published));
         Assert.Equal(
-            TeamOutcome.StepNotAllowed, await Take(team, team.Owner, set, review.ContentHash, ItemStep.Published));
+            TeamOutcome.StepNotAllowed,
+            await Take(team, team.Owner, set, review.ContentHash, TeamQuestionStep.Published));
 
         var after = (await Review(team, team.Reviewer, set))!;
         Assert.False(after.IsInReview);
-        Assert.Equal([ItemStep.SentToReview, ItemStep.Published], after.Events.Select(other => other.Step));
+        Assert.Equal(
+            [TeamQuestionStep.SentToReview, TeamQuestionStep.Published], after.Events.Select(other => other.Step));
         Assert.Equal(1, await Versions(team, set));
     }
 
@@ -43,7 +46,8 @@ public abstract class SetReviewTests(Database database)
         await database.Sets.Publish(team.Curator, team.Id, set, Learner.Cancel);
 
         Assert.Equal(
-            TeamOutcome.EditConflict, await Take(team, team.Reviewer, set, before.ContentHash, ItemStep.Published));
+            TeamOutcome.EditConflict,
+            await Take(team, team.Reviewer, set, before.ContentHash, TeamQuestionStep.Published));
         Assert.Equal(0, await Versions(team, set));
     }
 
@@ -54,12 +58,14 @@ public abstract class SetReviewTests(Database database)
         var review = (await Review(team, team.Reviewer, set))!;
 
         Assert.Equal(
-            TeamOutcome.CommentRequired, await Take(team, team.Reviewer, set, review.ContentHash, ItemStep.Commented));
+            TeamOutcome.CommentRequired,
+            await Take(team, team.Reviewer, set, review.ContentHash, TeamQuestionStep.Commented));
         Assert.Equal(
             TeamOutcome.Succeeded,
-            await Take(team, team.Reviewer, set, review.ContentHash, ItemStep.SentBack, "Too long"));
+            await Take(team, team.Reviewer, set, review.ContentHash, TeamQuestionStep.SentBack, "Too long"));
         Assert.Equal(
-            TeamOutcome.StepNotAllowed, await Take(team, team.Reviewer, set, review.ContentHash, ItemStep.Published));
+            TeamOutcome.StepNotAllowed,
+            await Take(team, team.Reviewer, set, review.ContentHash, TeamQuestionStep.Published));
 
         var after = (await Review(team, team.Curator, set))!;
         Assert.Equal((false, "Too long"), (after.IsInReview, after.Events[^1].Comment));
@@ -70,7 +76,7 @@ public abstract class SetReviewTests(Database database)
         database.SetReviews.Find(member, team.Id, set, Learner.Cancel);
 
     private Task<TeamOutcome> Take(
-        TestTeam team, Guid member, Guid set, string contentHash, ItemStep step, string comment = "")
+        TestTeam team, Guid member, Guid set, string contentHash, TeamQuestionStep step, string comment = "")
     {
         // Events are ordered by timestamp.
         database.Clock.Advance(TimeSpan.FromMilliseconds(1));

@@ -1,9 +1,9 @@
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Keys;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Data.Teams.Updates;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Shortcuts;
@@ -187,7 +187,7 @@ public abstract class PendingEditTests(Database database)
     {
         var review = await database.SetReviews.Find(user, test.Team.Id, test.Set, Cancel);
         return await database.SetReviews.ApplyStep(
-            user, test.Team.Id, test.Set, review!.ContentHash, ItemStep.Published, "", Cancel);
+            user, test.Team.Id, test.Set, review!.ContentHash, TeamQuestionStep.Published, "", Cancel);
     }
 }
 

@@ -1,10 +1,10 @@
 using Interview.Data.Teams.Grading;
 using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Leaks;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Data.Teams.Updates;
 using Interview.Data.Tests.Databases;
 using Microsoft.EntityFrameworkCore;
@@ -52,14 +52,14 @@ public abstract class RevisionTests(Database database)
     {
         var test = await CreateWithAnswer();
         await database.TeamStore.RequireApproval(test.Team.Owner, test.Team.Id, isWanted: false, Cancel);
-        var edit = new ItemEdit(
+        var edit = new TeamQuestionEdit(
             test.Team.Parse(Open, Written("New."), test.First.Question), (await test.FindItem()).Question.ContentHash);
 
-        var import = await test.Get<ItemImports>()
+        var import = await test.Get<TeamQuestionImports>()
             .Save(test.Team.Curator, test.Team.Id, "a.md", [edit], cancel: Cancel);
         Assert.Equal("New.", await GetModelAnswer(test));
 
-        await test.Get<ItemImports>().Undo(test.Team.Curator, test.Team.Id, import.Value!, Cancel);
+        await test.Get<TeamQuestionImports>().Undo(test.Team.Curator, test.Team.Id, import.Value!, Cancel);
         Assert.Equal("Old.", await GetModelAnswer(test));
     }
 

@@ -85,5 +85,5 @@ public sealed class CopiedRunTests(App app)
     private QuestionDraft Copy() => new(CopiedRuns.Copy(Bank.Find("replication/local-quorums-in-two-data-centers")!));
 
     private Task<CheckedDraft> Check(QuestionDraft draft) => app.Services.GetRequiredService<DraftChecker>()
-        .Check(Guid.NewGuid(), ItemIds.ToId($"{Guid.NewGuid():n}"), draft);
+        .Check(Guid.NewGuid(), TeamQuestionIds.ToId($"{Guid.NewGuid():n}"), draft);
 }

@@ -1,8 +1,8 @@
 using Bunit;
 using Interview.Data.Teams;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Questions.Kinds.Numeric;
 using Interview.Web.Hiring.TeamQuestions;
 using Interview.Web.Tests.Hosting;
@@ -100,7 +100,7 @@ public sealed class QuestionPaneTests(SmallApp app)
         Assert.Equal("Mine?", await LoadPrompt(((FixedPart)(await set.LoadSet()).Sections[0].Parts[0]).Question));
         Assert.Equal(inOthers, await LoadPrompt(shared));
 
-        async Task<string> LoadPrompt(string id) => (await app.Services.GetRequiredService<TeamItems>()
+        async Task<string> LoadPrompt(string id) => (await app.Services.GetRequiredService<TeamQuestionStore>()
             .Find(user, set.Team, id, Cancel))!.Question.Prompt.Plain;
     }
 
@@ -150,7 +150,8 @@ public sealed class QuestionPaneTests(SmallApp app)
     [Fact]
     public async Task The_fields_and_the_Markdown_follow_each_other_and_keep_what_has_no_field()
     {
-        await using var set = await Workspace.Open(app, $"{ItemText.Example}\n## Hints\n\n1. Think of retries.\n");
+        await using var set = await Workspace.Open(
+            app, $"{TeamQuestionText.Example}\n## Hints\n\n1. Think of retries.\n");
 
         await set.Fill("Title", "Kafka: lag");
         await set.Fill("Topic", "Payments");
@@ -194,8 +195,8 @@ public sealed class QuestionPaneTests(SmallApp app)
         Assert.Empty(set.Page.Find(".save-status").TextContent);
         await set.Press("Make it available");
         await set.Expect(".save-status", "Saved");
-        var item = await set.LoadOnlyItem();
-        Assert.Equal((ItemState.Published, "Mine?"), (item.State, item.Question.Prompt.Plain));
+        var teamQuestion = await set.LoadOnlyItem();
+        Assert.Equal((TeamQuestionState.Published, "Mine?"), (teamQuestion.State, teamQuestion.Question.Prompt.Plain));
     }
 
     [Fact]
@@ -229,9 +230,9 @@ public sealed class QuestionPaneTests(SmallApp app)
         await reviewer.Click(".mud-dialog-actions button:last-child");
 
         await reviewer.Page.WaitForAssertionAsync(() => Assert.Empty(reviewer.Page.FindAll(".set-row .warn")));
-        var item = await author.LoadOnlyItem();
-        Assert.Equal(ItemState.Published, item.State);
-        Assert.Contains(item.Events, step => step.Comment == "Clear.");
+        var teamQuestion = await author.LoadOnlyItem();
+        Assert.Equal(TeamQuestionState.Published, teamQuestion.State);
+        Assert.Contains(teamQuestion.Events, step => step.Comment == "Clear.");
     }
 
     [Fact]
@@ -252,7 +253,7 @@ public sealed class QuestionPaneTests(SmallApp app)
     private async Task Retire(Workspace set)
     {
         var question = (await set.LoadOnlyItem()).Question;
-        var batches = app.Services.GetRequiredService<ItemBatches>();
+        var batches = app.Services.GetRequiredService<TeamQuestionBatches>();
         Assert.Equal(TeamOutcome.Succeeded, await batches.Retire(set.Member.Id, set.Team, [question], Cancel));
     }
 }

@@ -1,6 +1,6 @@
 using Bunit;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Web.Hiring.Sets.Workspace;
 using Interview.Web.Shared.Scheduling;
 using Interview.Web.Tests.Hosting;
@@ -59,11 +59,11 @@ internal sealed class Workspace : LivePage<SetWorkspace>
     public async Task<SetDefinition> LoadSet() =>
         (await _app.Services.GetRequiredService<QuestionSets>().Find(Member.Id, Team, Set, Cancel))!.Draft;
 
-    public async Task<TeamItem> LoadOnlyItem()
+    public async Task<TeamQuestion> LoadOnlyItem()
     {
-        var items = _app.Services.GetRequiredService<TeamItems>();
-        var item = Assert.Single((await items.ListForTeam(Member.Id, Team, Cancel))!);
-        return (await items.Find(Member.Id, Team, item.Question.Id, Cancel))!;
+        var questionStore = _app.Services.GetRequiredService<TeamQuestionStore>();
+        var teamQuestion = Assert.Single((await questionStore.ListForTeam(Member.Id, Team, Cancel))!);
+        return (await questionStore.Find(Member.Id, Team, teamQuestion.Question.Id, Cancel))!;
     }
 
     /// <summary>Until the result is disposed, the member's edits of a question wait to be checked and saved.</summary>

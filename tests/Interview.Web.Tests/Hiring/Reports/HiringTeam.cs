@@ -2,11 +2,11 @@ using Interview.Data.Questions;
 using Interview.Data.Sessions;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Keys;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Visitors;
 using Interview.Web.Hiring.TeamQuestions;
@@ -50,10 +50,10 @@ internal sealed class HiringTeam
     public async Task<string> Writes(string file, string? known = null)
     {
         var texts = _app.Services.GetRequiredService<OwnQuestions>();
-        var items = _app.Services.GetRequiredService<TeamItems>();
+        var questionStore = _app.Services.GetRequiredService<TeamQuestionStore>();
         var id = known ?? texts.NewIds().First();
-        var question = texts.Parse(id, ItemText.WithId(id, ItemText.WithoutId(file))).Question!;
-        Assert.Equal(TeamOutcome.Succeeded, await items.Save(_owner, Id, question, Cancel));
+        var question = texts.Parse(id, TeamQuestionText.WithId(id, TeamQuestionText.WithoutId(file))).Question!;
+        Assert.Equal(TeamOutcome.Succeeded, await questionStore.Save(_owner, Id, question, Cancel));
         return id;
     }
 

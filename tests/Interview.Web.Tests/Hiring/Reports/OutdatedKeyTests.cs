@@ -1,6 +1,6 @@
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Web.Hiring.TeamQuestions;
 using Interview.Web.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
@@ -34,13 +34,13 @@ public sealed class OutdatedKeyTests(TeamApp app)
     public async Task The_question_and_its_set_warn_until_one_click_fixes_the_key(string answer, params int[] key)
     {
         var team = await HiringTeam.Create(app);
-        var items = app.Services.GetRequiredService<TeamItems>();
+        var questionStore = app.Services.GetRequiredService<TeamQuestionStore>();
         var id = await team.Writes(Text);
         var assessment = Guid.Parse((await team.Assesses(id)).Split('/')[^1]);
-        var hash = (await items.Find(team.Owner, team.Id, id, Cancel))!.Question.ContentHash;
+        var hash = (await questionStore.Find(team.Owner, team.Id, id, Cancel))!.Question.ContentHash;
         var set =
             (await app.Services.GetRequiredService<QuestionSets>().ListForTeam(team.Owner, team.Id, Cancel))![0].Id;
-        string[] pages = [$"/teams/{team.Id}/items/{ItemIds.ToSlug(id)}", $"/teams/{team.Id}/sets/{set}"];
+        string[] pages = [$"/teams/{team.Id}/items/{TeamQuestionIds.ToSlug(id)}", $"/teams/{team.Id}/sets/{set}"];
         await app.Services.GetRequiredService<Corrections>().Apply(
             team.Owner, team.Id, assessment, new(hash, hash) { Key = key.ToHashSet() }, "Wrong key", Cancel);
         await team.Writes(Text.Replace("level: 2", "level: 3", StringComparison.Ordinal), id);
@@ -48,9 +48,9 @@ public sealed class OutdatedKeyTests(TeamApp app)
 
         using var response = await team.Browser.Submit(pages[0], "form[action$='/fix-key']");
 
-        var item = (await items.Find(team.Owner, team.Id, id, Cancel))!;
-        Assert.Equal((answer, 3), (item.Question.RightAnswer.Plain, item.Question.Level));
-        Assert.Equal(ItemState.Published, item.State);
+        var teamQuestion = (await questionStore.Find(team.Owner, team.Id, id, Cancel))!;
+        Assert.Equal((answer, 3), (teamQuestion.Question.RightAnswer.Plain, teamQuestion.Question.Level));
+        Assert.Equal(TeamQuestionState.Published, teamQuestion.State);
         await Assert.AllAsync(pages, async url => Assert.False(await Warns(url)));
 
         async Task<bool> Warns(string url) =>

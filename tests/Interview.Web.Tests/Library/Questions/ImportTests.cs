@@ -28,7 +28,7 @@ public sealed class ImportTests(SmallApp app)
     [InlineData("\uFEFF\n  \n", "\r\n")]
     public async Task A_question_as_a_teams_editor_shows_it_is_imported(string before, string lineEnd)
     {
-        var file = Encoding.UTF8.GetBytes((before + ItemText.Example).ReplaceLineEndings(lineEnd));
+        var file = Encoding.UTF8.GetBytes((before + TeamQuestionText.Example).ReplaceLineEndings(lineEnd));
 
         using var sent = await _browser.Upload("question.md", file);
 

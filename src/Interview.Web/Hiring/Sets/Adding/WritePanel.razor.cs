@@ -23,7 +23,7 @@ public sealed partial class WritePanel(
 
     private string StorageKey => $"/teams/{Request.Team.Id}/{Request.User}/new-question";
 
-    private List<(string Shows, string Text)> Examples => field ??= [("None", ""), .. ItemExamples.List(bank)];
+    private List<(string Shows, string Text)> Examples => field ??= [("None", ""), .. TeamQuestionExamples.List(bank)];
 
     /// <summary>Starts the next question.</summary>
     public Task Clear()

@@ -1,12 +1,12 @@
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Exchange;
 using Interview.Questions;
 
 namespace Interview.Web.Hiring.Sets.Files;
 
 /// <summary>Exports question sets as folders of Markdown, which teams can keep in a Git repository.</summary>
-internal sealed class SetFolders(QuestionSets sets, TeamItems items, QuestionBank bank)
+internal sealed class SetFolders(QuestionSets sets, TeamQuestionStore questionStore, QuestionBank bank)
 {
     /// <summary>
     /// Exports a set's draft and the team's own questions as a zip file. Returns null if the set doesn't exist.
@@ -14,20 +14,21 @@ internal sealed class SetFolders(QuestionSets sets, TeamItems items, QuestionBan
     public async Task<byte[]?> Export(Guid user, Guid team, Guid set, CancellationToken cancel)
     {
         var found = await sets.Find(user, team, set, cancel);
-        var teamItems = await items.ListForTeam(user, team, cancel);
-        if (found is null || teamItems is null)
+        var teamQuestions = await questionStore.ListForTeam(user, team, cancel);
+        if (found is null || teamQuestions is null)
         {
             return null;
         }
 
         // A file can't say that its question is retired, so another team would ask it.
-        var retired = teamItems.Where(item => item.State == ItemState.Retired).Select(item => item.Question.Id)
+        var retired = teamQuestions.Where(teamQuestion => teamQuestion.State == TeamQuestionState.Retired)
+            .Select(teamQuestion => teamQuestion.Question.Id)
             .ToHashSet(StringComparer.Ordinal);
         var draft = new ImportedSet(new SetDraft(found.Title, found.Draft))
             .MapQuestions(id => retired.Contains(id) ? null : id).Draft.Definition;
-        var text = new SetMarkdown(set, found.Title, draft).Serialize(new SetPartLabels(bank, teamItems));
-        var questions = teamItems
-            .Select(item => item.Question)
+        var text = new SetMarkdown(set, found.Title, draft).Serialize(new SetPartLabels(bank, teamQuestions));
+        var questions = teamQuestions
+            .Select(teamQuestion => teamQuestion.Question)
             .Where(question => !retired.Contains(question.Id))
             .Where(question => draft.MayAsk(question) || IsInExclusionGroup(draft, question))
             .Select(question => KeyValuePair.Create(SetMarkdown.GetPath(question.Id), question.Source));

@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using Interview.Data.Code;
 using Interview.Data.Teams;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Playback.Formatting;
 using Interview.Web.Library.Questions.Imports;
 using Microsoft.AspNetCore.Components;
@@ -25,7 +25,7 @@ public sealed partial class ImportPanel
 
     [Parameter] public EventCallback Changed { get; set; }
 
-    [Inject] private ItemImports Imports { get; set; } = null!;
+    [Inject] private TeamQuestionImports Imports { get; set; } = null!;
 
     [Inject] private ExerciseProofs Proofs { get; set; } = null!;
 
@@ -97,7 +97,7 @@ public sealed partial class ImportPanel
         return (await Proofs.DescribeFaults(User, preview.Questions, CancellationToken.None)).FirstOrDefault();
     }
 
-    private AddedImport Finish(ImportPreview preview, ItemImport import, ImportedSet? set)
+    private AddedImport Finish(ImportPreview preview, TeamQuestionImport import, ImportedSet? set)
     {
         var rows = preview.SelectedRows.ToList();
         Draft.Session.MarkAdded(rows);
@@ -119,7 +119,7 @@ public sealed partial class ImportPanel
         };
     }
 
-    private IEnumerable<string> ListNotes(ItemImport import, ImportPreview? preview)
+    private IEnumerable<string> ListNotes(TeamQuestionImport import, ImportPreview? preview)
     {
         if (import.UpdatedCount > 0)
         {
@@ -143,7 +143,7 @@ public sealed partial class ImportPanel
         }
     }
 
-    private async Task<string> Undo(ItemImport import, List<ImportRow> rows)
+    private async Task<string> Undo(TeamQuestionImport import, List<ImportRow> rows)
     {
         var result = await Imports.Undo(User, Team.Id, import);
         if (!result.Succeeded)

@@ -1,6 +1,6 @@
 using Interview.Data.Questions;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Playback.Formatting;
 using Interview.Questions;
 using Interview.Web.Hiring.Sets.Files;
@@ -66,8 +66,8 @@ internal sealed class SetImportPlan
         }
 
         var added = _preview.SelectedRows.Where(row => row.Existing is null)
-            .Select(row => new TeamItem(row.Question, ItemState.Draft, ChangedAt: default));
-        var labels = new SetPartLabels(bank, _preview.Existing.Items.Concat(added));
+            .Select(row => new TeamQuestion(row.Question, TeamQuestionState.Draft, ChangedAt: default));
+        var labels = new SetPartLabels(bank, _preview.Existing.TeamQuestions.Concat(added));
         var lines = SetChangeText.DescribeAll(
             SetChange.Between(ToSnapshot(stored.Draft), ToSnapshot(definition)), labels);
         if (stored.Title != title)
@@ -118,7 +118,8 @@ internal sealed class SetImportPlan
     {
         if (FindRow(id) is not { } row)
         {
-            if (OwnQuestions.IsOwn(id) && _preview.Existing.Items.All(item => item.Question.Id != id))
+            if (OwnQuestions.IsOwn(id)
+                && _preview.Existing.TeamQuestions.All(teamQuestion => teamQuestion.Question.Id != id))
             {
                 Problems.Add(
                     $"{SetMarkdown.FileName}: No question was read from {SetMarkdown.GetPath(id)}. "

@@ -1,6 +1,6 @@
 using Interview.Data.Teams;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Web.Shared;
 using Microsoft.AspNetCore.Components;
 using MudBlazor;
@@ -34,7 +34,7 @@ public sealed partial class HistoryDialog
 
     private async Task Load() => _review = await Reviews.Find(Context.User, Context.Team.Id, Context.Set.Id);
 
-    private async Task Apply(ItemStep step)
+    private async Task Apply(TeamQuestionStep step)
     {
         var comment = FormText.NormalizeLines(_comment);
         var outcome = await Reviews.ApplyStep(
@@ -48,7 +48,7 @@ public sealed partial class HistoryDialog
 
         _error = null;
         _comment = "";
-        if (step == ItemStep.SentBack)
+        if (step == TeamQuestionStep.SentBack)
         {
             await Context.Reload();
             Dialog.Close();

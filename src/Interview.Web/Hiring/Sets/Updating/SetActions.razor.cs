@@ -1,7 +1,7 @@
 using Interview.Data.Questions;
 using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Data.Teams.Updates;
 using Interview.Playback.Drawing;
 using Interview.Questions;
@@ -194,7 +194,7 @@ public sealed partial class SetActions
         }
 
         var outcome = await Reviews.ApplyStep(
-            Context.User, Context.Team.Id, Context.Set.Id, _status.Review!.ContentHash, ItemStep.Published, "");
+            Context.User, Context.Team.Id, Context.Set.Id, _status.Review!.ContentHash, TeamQuestionStep.Published, "");
         await Snackbar.Report(Context, outcome, "Approved.");
     }
 }

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using Interview.Data.Teams;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Data.Teams.Updates;
 using Interview.Web.Hiring.Reports;
 using Microsoft.AspNetCore.Components;
@@ -141,7 +141,8 @@ public sealed partial class UpdateDialog
         "The test will be updated once a second person approves.");
 
     private async Task<TeamOutcome> Approve() => await Report(
-        await Reviews.ApplyStep(Context.User, TeamId, SetId, _review!.ContentHash, ItemStep.Published, comment: ""),
+        await Reviews.ApplyStep(
+            Context.User, TeamId, SetId, _review!.ContentHash, TeamQuestionStep.Published, comment: ""),
         "Approved and updated.");
 
     private async Task<TeamOutcome> SaveAsNewSet()

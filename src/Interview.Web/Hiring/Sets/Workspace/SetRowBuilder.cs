@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Playback.Drawing;
 using Interview.Playback.Formatting;
 using Interview.Questions;
@@ -9,13 +9,14 @@ using Interview.Questions;
 namespace Interview.Web.Hiring.Sets.Workspace;
 
 /// <summary>Describes a set's rows, given the questions that its team can use.</summary>
-internal sealed class SetRowBuilder(QuestionBank bank, Team team, IReadOnlyList<TeamItem> items)
+internal sealed class SetRowBuilder(QuestionBank bank, Team team, IReadOnlyList<TeamQuestion> teamQuestions)
 {
-    public SetPartLabels Labels { get; } = new(bank, items, team);
+    public SetPartLabels Labels { get; } = new(bank, teamQuestions, team);
 
     /// <summary>The team's usable questions, and the reserved ones if it gets them.</summary>
     public ImmutableArray<Question> Own { get; } =
-        [.. items.Where(item => item.IsUsable).Select(item => item.Question), .. bank.ListReserved(team)];
+        [.. teamQuestions.Where(teamQuestion => teamQuestion.IsUsable).Select(
+            teamQuestion => teamQuestion.Question), .. bank.ListReserved(team)];
 
     public SetCheck Check(SetDefinition set) =>
         SetCheck.Create(set, [.. Own, .. bank.MockQuestions.Where(set.HasFixedQuestion), .. bank.QuestionsWithRetired]);
@@ -80,11 +81,12 @@ internal sealed class SetRowBuilder(QuestionBank bank, Team team, IReadOnlyList<
         };
     }
 
-    private string DescribeProblem(SetRow row) => items.FirstOrDefault(item => item.Question.Id == row.Key) switch
+    private string DescribeProblem(SetRow row) => teamQuestions.FirstOrDefault(
+        teamQuestion => teamQuestion.Question.Id == row.Key) switch
     {
-        { State: ItemState.Retired } => "Retired",
+        { State: TeamQuestionState.Retired } => "Retired",
         { IncompleteSource: not null } => "Incomplete",
-        { State: ItemState.InReview } => "Waiting for approval",
+        { State: TeamQuestionState.InReview } => "Waiting for approval",
         { IsUsable: false } => "Needs approval",
         _ when row.Part is DrawnPart => "Too few questions fit",
         _ when row.Question is null => "Not available",

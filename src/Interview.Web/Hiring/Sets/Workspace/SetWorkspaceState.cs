@@ -1,9 +1,9 @@
 using Interview.Data.Questions;
 using Interview.Data.Teams;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Questions;
 using Interview.Web.Hiring.Sets.Statistics;
 using Interview.Web.Hiring.TeamQuestions.Editing;
@@ -17,7 +17,7 @@ namespace Interview.Web.Hiring.Sets.Workspace;
 internal sealed class SetWorkspaceState(
     QuestionSets sets,
     SetOverviews overviews,
-    TeamItems items,
+    TeamQuestionStore questionStore,
     TeamStore teams,
     SetResultsLoader results,
     QuestionBank bank,
@@ -83,7 +83,7 @@ internal sealed class SetWorkspaceState(
 
         TeamSets = await overviews.ListForTeam(user, teamId) ?? [];
         Results = await results.Load(user, team, setId, test);
-        Questions = new SetRowBuilder(bank, team, await items.ListForTeam(user, teamId) ?? []);
+        Questions = new SetRowBuilder(bank, team, await questionStore.ListForTeam(user, teamId) ?? []);
         User = user;
         Team = team;
         _test = test;
@@ -106,7 +106,8 @@ internal sealed class SetWorkspaceState(
 
     public async Task ReloadQuestions()
     {
-        Questions = new SetRowBuilder(bank, Team, await Retries.Run(() => items.ListForTeam(User, Team.Id)) ?? []);
+        Questions =
+            new SetRowBuilder(bank, Team, await Retries.Run(() => questionStore.ListForTeam(User, Team.Id)) ?? []);
         await ShowSaved();
     }
 

@@ -8,23 +8,23 @@ namespace Interview.Web.Hiring.TeamQuestions.Editing;
 
 /// <summary>Turns what a member typed into a question, or says what's missing.</summary>
 internal sealed class DraftChecker(
-    ItemValidator validator, ExerciseProofs proofs, QuestionBank bank, ComputationScheduler scheduler)
+    TeamQuestionValidator validator, ExerciseProofs proofs, QuestionBank bank, ComputationScheduler scheduler)
 {
     public async Task<CheckedDraft> Check(Guid user, string id, QuestionDraft draft)
     {
         // The member keeps typing, so read all of the draft before the first await.
         var text = QuestionFormParser.Normalize(draft.GetText());
         var loaded = draft.Form is { IsEdited: true } && CopiedRuns.HasRun(text) ? draft.Markdown : null;
-        var result = new CheckedDraft(ItemText.WithId(id, text)) { Problem = draft.Form?.FindMissingInput() };
+        var result = new CheckedDraft(TeamQuestionText.WithId(id, text)) { Problem = draft.Form?.FindMissingInput() };
         var showsLines = draft.Form is null;
         if (loaded is not null && !CopiedRuns.DescribesSameSystem(QuestionFormParser.Parse(loaded)!, draft.Form!))
         {
             result = result.WithoutRun();
         }
 
-        if (text.Length > ItemText.MaxLength)
+        if (text.Length > TeamQuestionText.MaxLength)
         {
-            var limit = Numbers.Pluralize(ItemText.MaxLength, "character");
+            var limit = Numbers.Pluralize(TeamQuestionText.MaxLength, "character");
             return result with { Problem = $"A question can have up to {limit}." };
         }
 
@@ -49,7 +49,7 @@ internal sealed class DraftChecker(
     /// <param name="loaded">The text before the form's edits, if these may have outdated its run.</param>
     private CheckedDraft Validate(string id, CheckedDraft draft, string? loaded, bool showsLines)
     {
-        var validation = validator.Validate(id, ItemText.WithoutId(draft.Source));
+        var validation = validator.Validate(id, TeamQuestionText.WithoutId(draft.Source));
         if (validation.Question is null)
         {
             return draft with { Problem = (showsLines ? validation : validation.WithoutLineNumber()).Problem };
@@ -83,7 +83,7 @@ internal sealed class DraftChecker(
     {
         if (draft.Question is not null && await proofs.FindFaults(user, draft.Question) is [var fault, ..])
         {
-            return draft with { Question = null, Problem = ItemValidator.FormatError(fault) };
+            return draft with { Question = null, Problem = TeamQuestionValidator.FormatError(fault) };
         }
 
         return draft;

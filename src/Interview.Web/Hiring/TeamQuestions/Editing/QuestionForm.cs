@@ -36,7 +36,7 @@ public sealed class QuestionForm
 
     internal string Kind { get; set; } = SingleChoice;
 
-    internal string Topic { get; set; } = ItemText.DefaultTopic;
+    internal string Topic { get; set; } = TeamQuestionText.DefaultTopic;
 
     internal string Level { get; set; } = "3";
 

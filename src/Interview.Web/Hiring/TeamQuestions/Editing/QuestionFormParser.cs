@@ -37,7 +37,7 @@ internal static partial class QuestionFormParser
     {
         var (keys, body) = FrontMatter.Split(text);
         var hasUnclosedFrontMatter = keys is null && body.StartsWith("---", StringComparison.Ordinal);
-        if (hasUnclosedFrontMatter || text.Length > 2 * ItemText.MaxLength)
+        if (hasUnclosedFrontMatter || text.Length > 2 * TeamQuestionText.MaxLength)
         {
             return null;
         }

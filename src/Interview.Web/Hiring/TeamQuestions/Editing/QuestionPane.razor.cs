@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
 using Interview.Data.Questions;
 using Interview.Data.Teams;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Playback.Drawing;
 using Interview.Questions;
 using Microsoft.AspNetCore.Components;
@@ -13,7 +13,7 @@ using MudBlazor;
 namespace Interview.Web.Hiring.TeamQuestions.Editing;
 
 /// <summary>Shows one question for as long as it lives, so it needs a key.</summary>
-public sealed partial class QuestionPane(TeamItems items, IDialogService dialogs, ISnackbar snackbar)
+public sealed partial class QuestionPane(TeamQuestionStore questionStore, IDialogService dialogs, ISnackbar snackbar)
 {
     private bool _isOwn;
     private bool _editsAllSets;
@@ -21,7 +21,7 @@ public sealed partial class QuestionPane(TeamItems items, IDialogService dialogs
 
     /// <summary>The set in which the browser's draft was begun, if it waits for a choice of sets.</summary>
     private Guid? _draftSet;
-    private TeamItem _opened = null!;
+    private TeamQuestion _opened = null!;
 
     [Parameter, EditorRequired] public required Team Team { get; set; }
 
@@ -63,20 +63,20 @@ public sealed partial class QuestionPane(TeamItems items, IDialogService dialogs
     /// <summary>Whether the editor holds an edit that couldn't be saved.</summary>
     internal bool IsRefused => Session.Outcome != TeamOutcome.Succeeded || Session.IsHeld;
 
-    [Inject] private ItemEditSession Session { get; set; } = null!;
+    [Inject] private TeamQuestionEditSession Session { get; set; } = null!;
 
     [Inject] private QuestionWriter Writer { get; set; } = null!;
 
     [Inject] private QuestionBank Bank { get; set; } = null!;
 
-    private bool IsRetired => Session.Item.State == ItemState.Retired;
+    private bool IsRetired => Session.TeamQuestion.State == TeamQuestionState.Retired;
 
     /// <summary>If the question was retired during an edit, the editor stays, so that the edit isn't lost.</summary>
     private bool IsEditable => _isOwn && Team.Role.Allows(TeamRight.Curate) && (!IsRetired || IsRefused);
 
     private QuestionForm? Form => IsEditable ? Session.Draft.Form : null;
 
-    private Question Shown => _isOwn ? Session.Item.Question : Question;
+    private Question Shown => _isOwn ? Session.TeamQuestion.Question : Question;
 
     private Question? Runnable => _isOwn ? Session.Checked.Runnable : Question;
 
@@ -128,10 +128,10 @@ public sealed partial class QuestionPane(TeamItems items, IDialogService dialogs
 
     private async Task Load()
     {
-        if (await Session.Retries.Run(() => items.Find(User, Team.Id, Question.Id)) is { } item)
+        if (await Session.Retries.Run(() => questionStore.Find(User, Team.Id, Question.Id)) is { } teamQuestion)
         {
-            await Session.Open(User, Team.Id, item);
-            _opened = item;
+            await Session.Open(User, Team.Id, teamQuestion);
+            _opened = teamQuestion;
             _isOwn = true;
             _draftSet = null;
         }
@@ -151,12 +151,12 @@ public sealed partial class QuestionPane(TeamItems items, IDialogService dialogs
             return true;
         }
 
-        var before = (Session.Item.LatestSource, Session.Item.State, Session.Outcome, IsRefused);
+        var before = (Session.TeamQuestion.LatestSource, Session.TeamQuestion.State, Session.Outcome, IsRefused);
         var saving = Session.Save();
         await SavingChanged.InvokeAsync();
         await saving;
         StateHasChanged();
-        if ((Session.Item.LatestSource, Session.Item.State, Session.Outcome, IsRefused) != before)
+        if ((Session.TeamQuestion.LatestSource, Session.TeamQuestion.State, Session.Outcome, IsRefused) != before)
         {
             await Saved.InvokeAsync();
         }
@@ -204,7 +204,8 @@ public sealed partial class QuestionPane(TeamItems items, IDialogService dialogs
         }
 
         _isCopying = true;
-        var (copy, problem) = await Writer.Add(User, Team.Id, new QuestionDraft(ItemText.WithoutId(Shown.Source)));
+        var (copy, problem) = await Writer.Add(
+            User, Team.Id, new QuestionDraft(TeamQuestionText.WithoutId(Shown.Source)));
         var outcome = copy is null ? TeamOutcome.NotFound : await Session.SaveAs(copy);
         if (outcome == TeamOutcome.Succeeded)
         {
@@ -249,14 +250,14 @@ public sealed partial class QuestionPane(TeamItems items, IDialogService dialogs
         }
     }
 
-    private async Task ApplyStep(ItemStep step)
+    private async Task ApplyStep(TeamQuestionStep step)
     {
         if (!await Flush())
         {
             return;
         }
 
-        var outcome = await items.ApplyStep(User, Team.Id, Shown.Id, Shown.ContentHash, step, comment: "");
+        var outcome = await questionStore.ApplyStep(User, Team.Id, Shown.Id, Shown.ContentHash, step, comment: "");
         snackbar.ShowRefusal(outcome);
         await Refresh();
     }
@@ -270,7 +271,7 @@ public sealed partial class QuestionPane(TeamItems items, IDialogService dialogs
             await Refresh();
         }
 
-        var chosen = await ItemHistoryDialog.Show(dialogs, Team, User, Session.Item, NeedsScope);
+        var chosen = await TeamQuestionHistoryDialog.Show(dialogs, Team, User, Session.TeamQuestion, NeedsScope);
         await (chosen is null ? Refresh() : Reset(chosen));
     }
 }

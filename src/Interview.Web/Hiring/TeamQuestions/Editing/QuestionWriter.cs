@@ -1,13 +1,14 @@
 using Interview.Data.Questions;
 using Interview.Data.Teams;
-using Interview.Data.Teams.Items;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Questions;
 using Interview.Web.Study.Quizzes;
 
 namespace Interview.Web.Hiring.TeamQuestions.Editing;
 
 /// <summary>Adds a written or copied question to a team's own.</summary>
-internal sealed class QuestionWriter(DraftChecker checker, OwnQuestions own, TeamItems items, TimeProvider time)
+internal sealed class QuestionWriter(
+    DraftChecker checker, OwnQuestions own, TeamQuestionStore questionStore, TimeProvider time)
 {
     /// <summary>Returns the saved question, or why it wasn't saved.</summary>
     public async Task<(Question? Question, string? Problem)> Add(Guid user, Guid team, QuestionDraft draft)
@@ -18,7 +19,7 @@ internal sealed class QuestionWriter(DraftChecker checker, OwnQuestions own, Tea
             return (null, result.Problem);
         }
 
-        var outcome = await new DatabaseRetryPolicy(time).Run(() => items.Save(user, team, question));
+        var outcome = await new DatabaseRetryPolicy(time).Run(() => questionStore.Save(user, team, question));
         return outcome == TeamOutcome.Succeeded ? (question, null) : (null, TeamRefusals.DescribeForTeam(outcome));
     }
 }

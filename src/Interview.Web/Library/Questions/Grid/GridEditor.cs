@@ -1,5 +1,5 @@
 using Interview.Data.Questions;
-using Interview.Data.Teams.Items;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Playback.Formatting;
 using Interview.Questions;
 
@@ -7,7 +7,7 @@ namespace Interview.Web.Library.Questions.Grid;
 
 /// <summary>Applies an edit to rows of the grid, all or none.</summary>
 /// <param name="save">Stores edits, and returns an error message or null.</param>
-internal sealed class GridEditor(OwnQuestions parser, Func<IEnumerable<ItemEdit>, Task<string?>> save)
+internal sealed class GridEditor(OwnQuestions parser, Func<IEnumerable<TeamQuestionEdit>, Task<string?>> save)
 {
     public async Task<GridResult> Edit(IReadOnlyList<GridRow> rows, RowEdit edit)
     {
@@ -53,7 +53,8 @@ internal sealed class GridEditor(OwnQuestions parser, Func<IEnumerable<ItemEdit>
 
     private async Task<string?> Apply(Dictionary<GridRow, Question> changes)
     {
-        var edits = changes.Select(change => new ItemEdit(change.Value, change.Key.Question.ContentHash)).ToList();
+        var edits = changes.Select(change => new TeamQuestionEdit(change.Value, change.Key.Question.ContentHash))
+            .ToList();
         if (await save(edits) is { } error)
         {
             return error;

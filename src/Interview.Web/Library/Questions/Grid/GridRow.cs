@@ -1,5 +1,5 @@
 using System.Globalization;
-using Interview.Data.Teams.Items;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Exchange;
 using Interview.Questions;
 using Interview.Questions.Kinds.Code;
@@ -33,7 +33,7 @@ public sealed class GridRow(Question question)
 
     internal string Points => Question.Points?.ToString(CultureInfo.InvariantCulture) ?? "";
 
-    internal ItemState State { get; set; }
+    internal TeamQuestionState State { get; set; }
 
     internal bool IsSelected { get; set; }
 
@@ -42,8 +42,8 @@ public sealed class GridRow(Question question)
 
     internal string Status => State switch
     {
-        ItemState.InReview => "In review",
-        ItemState.Published => "Available",
+        TeamQuestionState.InReview => "In review",
+        TeamQuestionState.Published => "Available",
         _ => $"{State}",
     };
 

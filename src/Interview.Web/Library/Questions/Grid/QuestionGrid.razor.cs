@@ -1,5 +1,5 @@
 using Interview.Data.Questions;
-using Interview.Data.Teams.Items;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Exchange.Items;
 using Interview.Playback.Formatting;
 using Interview.Questions;
@@ -43,7 +43,7 @@ public sealed partial class QuestionGrid(
     [Parameter] public bool IsReadOnly { get; set; }
 
     /// <summary>Stores edits, and returns an error message or null.</summary>
-    [Parameter, EditorRequired] public required Func<IEnumerable<ItemEdit>, Task<string?>> Save { get; set; }
+    [Parameter, EditorRequired] public required Func<IEnumerable<TeamQuestionEdit>, Task<string?>> Save { get; set; }
 
     /// <summary>Raised after a row or the selection changes.</summary>
     [Parameter] public EventCallback Changed { get; set; }
@@ -114,7 +114,7 @@ public sealed partial class QuestionGrid(
 
     private List<GridRow> ListSelectedRows() => [.. Rows.Where(row => row.IsSelected)];
 
-    private bool IsLocked(GridRow row) => IsReadOnly || row.State == ItemState.Retired;
+    private bool IsLocked(GridRow row) => IsReadOnly || row.State == TeamQuestionState.Retired;
 
     private static string GetStatusOrder(GridRow row) => $"{row.Status} {row.Question.Level}";
 

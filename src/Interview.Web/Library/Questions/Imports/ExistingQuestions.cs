@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.RegularExpressions;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Exchange.FreeText;
 using Interview.Questions;
 
@@ -9,18 +9,18 @@ namespace Interview.Web.Library.Questions.Imports;
 
 /// <summary>The questions that a team has before an import, and where each came from.</summary>
 internal sealed partial record ExistingQuestions(
-    IReadOnlyList<TeamItem> Items, IReadOnlyDictionary<string, ItemOrigin> Origins)
+    IReadOnlyList<TeamQuestion> TeamQuestions, IReadOnlyDictionary<string, TeamQuestionOrigin> Origins)
 {
-    public static ExistingQuestions None { get; } = new([], ImmutableDictionary<string, ItemOrigin>.Empty);
+    public static ExistingQuestions None { get; } = new([], ImmutableDictionary<string, TeamQuestionOrigin>.Empty);
 
     /// <summary>The team's question sets.</summary>
     public IReadOnlyList<SetOverview> Sets { get; init; } = [];
 
     /// <summary>Lists the questions that no row has claimed.</summary>
-    public IEnumerable<TeamItem> ListUnmatched(IEnumerable<ImportRow> rows)
+    public IEnumerable<TeamQuestion> ListUnmatched(IEnumerable<ImportRow> rows)
     {
         var matched = rows.Select(row => row.Match?.Existing.Id).ToHashSet(StringComparer.Ordinal);
-        return Items.Where(item => !matched.Contains(item.Question.Id));
+        return TeamQuestions.Where(teamQuestion => !matched.Contains(teamQuestion.Question.Id));
     }
 
     /// <summary>Lists the questions that came from an earlier version of the file, and aren't in this one.</summary>
@@ -43,7 +43,8 @@ internal sealed partial record ExistingQuestions(
             .ToHashSet(StringComparer.Ordinal);
         var importTimes = idsInFile.Select(id => Origins.GetValueOrDefault(id)?.AddedAt).ToHashSet();
         var name = RemoveCopyNumber(preview.File.Name);
-        var activeQuestions = Items.Where(item => item.State != ItemState.Retired).Select(item => item.Question);
+        var activeQuestions = TeamQuestions.Where(teamQuestion => teamQuestion.State != TeamQuestionState.Retired)
+            .Select(teamQuestion => teamQuestion.Question);
         return [.. activeQuestions.Where(question => IsFromEarlierVersion(question) && !IsInFile(question))];
 
         bool IsInFile(Question question) =>
@@ -52,7 +53,7 @@ internal sealed partial record ExistingQuestions(
         bool IsFromEarlierVersion(Question question) =>
             Origins.GetValueOrDefault(question.Id) is { } origin && IsSameFile(origin);
 
-        bool IsSameFile(ItemOrigin origin) =>
+        bool IsSameFile(TeamQuestionOrigin origin) =>
             importTimes.Contains(origin.AddedAt) || (origin.FileName is { } other && RemoveCopyNumber(other) == name);
     }
 

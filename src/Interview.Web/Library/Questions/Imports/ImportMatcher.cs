@@ -1,5 +1,5 @@
 using Interview.Data.Questions;
-using Interview.Data.Teams.Items;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Exchange;
 using Interview.Exchange.Items;
 using Interview.Exchange.Spreadsheets;
@@ -15,9 +15,10 @@ namespace Interview.Web.Library.Questions.Imports;
 /// Pairs a file's rows with the team's questions. A row updates one only if it has the same ID or the same prompt.
 /// </summary>
 /// <param name="columnParts">The keys and sections of a question that the file has a column for.</param>
-internal sealed class ImportMatcher(OwnQuestions parser, IEnumerable<TeamItem> items, IReadOnlySet<string> columnParts)
+internal sealed class ImportMatcher(
+    OwnQuestions parser, IEnumerable<TeamQuestion> teamQuestions, IReadOnlySet<string> columnParts)
 {
-    private readonly List<TeamItem> _items = [.. items];
+    private readonly List<TeamQuestion> _teamQuestions = [.. teamQuestions];
     private readonly HashSet<string> _matchedIds = [with(StringComparer.Ordinal)];
     private readonly Dictionary<ImportRow, Question?[]> _conversions = [];
 
@@ -25,8 +26,10 @@ internal sealed class ImportMatcher(OwnQuestions parser, IEnumerable<TeamItem> i
     {
         // A question without a key isn't whole yet, so it's matched once it has one.
         rows = [.. rows.Where(row => !row.LacksKey)];
-        var active = _items.Where(item => item.State != ItemState.Retired).Select(item => item.Question).ToList();
-        var retired = _items.Where(item => item.State == ItemState.Retired).Select(item => item.Question).ToList();
+        var active = _teamQuestions.Where(teamQuestion => teamQuestion.State != TeamQuestionState.Retired)
+            .Select(teamQuestion => teamQuestion.Question).ToList();
+        var retired = _teamQuestions.Where(teamQuestion => teamQuestion.State == TeamQuestionState.Retired)
+            .Select(teamQuestion => teamQuestion.Question).ToList();
         MatchSame(rows, active, Update, cancel);
         MatchSame(rows, retired, KeepRetired, cancel);
         SuggestSimilar(rows, active, cancel);

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Interview.Data.Teams.Items;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Exchange;
 using Interview.Exchange.Spreadsheets;
 using Interview.Exchange.Unused;
@@ -57,7 +57,7 @@ internal sealed record ImportPreview(ImportFile File, ImmutableArray<Note> Notes
             var noteBytes = Notes.Sum(note => GetByteCount(note.What));
             var unusedBytes = Unused.Sum(text => BytesPerUnusedText + GetByteCount(text.Source.Text));
             var questionBytes = Rows.Select(row => row.Question)
-                .Concat(Existing.Items.Select(item => item.Question))
+                .Concat(Existing.TeamQuestions.Select(teamQuestion => teamQuestion.Question))
                 .Sum(question => BytesPerQuestion + (TextsPerQuestion * GetByteCount(question.Source)));
             return File.Bytes.Length + pictureBytes + noteBytes + unusedBytes + questionBytes;
         }
@@ -67,8 +67,8 @@ internal sealed record ImportPreview(ImportFile File, ImmutableArray<Note> Notes
     public static ImportPreview CreateFailed(ImportFile file, string problem) => new(file, [], problem);
 
     /// <summary>Lists the selected questions, each with the version that it replaces.</summary>
-    public ImmutableArray<ItemEdit> ListEdits() =>
-        [.. SelectedRows.Select(row => new ItemEdit(row.Question, row.Existing?.ContentHash))];
+    public ImmutableArray<TeamQuestionEdit> ListEdits() =>
+        [.. SelectedRows.Select(row => new TeamQuestionEdit(row.Question, row.Existing?.ContentHash))];
 
     private static long GetByteCount(string text) => (long)text.Length * sizeof(char);
 }

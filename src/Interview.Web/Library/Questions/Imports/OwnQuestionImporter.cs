@@ -1,6 +1,6 @@
 using Interview.Data.Questions;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.TeamQuestions;
 using Interview.Exchange;
 using Interview.Exchange.Limits;
 using Interview.Web.Library.Questions.Own;
@@ -12,8 +12,8 @@ namespace Interview.Web.Library.Questions.Imports;
 /// <summary>Parses question files, and caches the results until their owner decides.</summary>
 internal sealed class OwnQuestionImporter(
     OwnQuestions own,
-    TeamItems items,
-    ItemImports imports,
+    TeamQuestionStore questionStore,
+    TeamQuestionImports imports,
     SetOverviews sets,
     VirusScanner scanner,
     ComputationScheduler scheduler,
@@ -104,7 +104,7 @@ internal sealed class OwnQuestionImporter(
         }
 
         return new ExistingQuestions(
-            await items.ListForTeam(file.Member, team, cancel) ?? [],
+            await questionStore.ListForTeam(file.Member, team, cancel) ?? [],
             await imports.ListOrigins(file.Member, team, cancel) ?? ExistingQuestions.None.Origins)
         {
             Sets = await sets.ListForTeam(file.Member, team, cancel) ?? [],
@@ -126,7 +126,7 @@ internal sealed class OwnQuestionImporter(
                 : (_, _) => "A team's questions can't have pictures.";
             var import = reader.Read(LimitedReader.AsStream(file.Bytes), file.Name).WithoutPictures(validateImage);
             var preview = new ImportPreviewBuilder(own, file, import).Build(cancel);
-            new ImportMatcher(own, existing.Items, import.ColumnParts).Match(preview.Rows, cancel);
+            new ImportMatcher(own, existing.TeamQuestions, import.ColumnParts).Match(preview.Rows, cancel);
             return preview with { Existing = existing };
         }
         catch (OperationCanceledException) when (countLimit.IsExceeded)

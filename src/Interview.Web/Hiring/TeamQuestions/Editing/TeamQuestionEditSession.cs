@@ -1,0 +1,207 @@
+using System.Security.Cryptography;
+using System.Text;
+using Interview.Data.Teams;
+using Interview.Data.Teams.TeamQuestions;
+using Interview.Questions;
+using Interview.Web.Study.Quizzes;
+
+namespace Interview.Web.Hiring.TeamQuestions.Editing;
+
+/// <summary>Saves a member's edits to a team's question in order, and never over text that they haven't seen.</summary>
+internal sealed class TeamQuestionEditSession(
+    TeamQuestionStore questionStore, TeamQuestionAutosave autosave, DraftChecker checker, TimeProvider time)
+{
+    private readonly HashSet<string> _seenHashes = [with(StringComparer.Ordinal)];
+    private Guid _user;
+    private Guid _team;
+    private string _basis = "";
+    private string _savedText = "";
+    private string? _overwritable;
+    private bool _isRestoredFromOlderText;
+    private QuestionForm? _earlierAnswer;
+    private DateTimeOffset _openedAt;
+
+    public DatabaseRetryPolicy Retries { get; } = new(time);
+
+    /// <summary>The question as it's stored.</summary>
+    public TeamQuestion TeamQuestion { get; private set; } = null!;
+
+    public QuestionDraft Draft { get; private set; } = null!;
+
+    public CheckedDraft Checked { get; private set; } = null!;
+
+    /// <summary>The result of the last save.</summary>
+    public TeamOutcome Outcome { get; private set; } = TeamOutcome.Succeeded;
+
+    /// <summary>After a conflict, the text that keeping the member's edits would store.</summary>
+    public string KeptSource { get; private set; } = "";
+
+    /// <summary>Whether edits have to wait until the member has said which sets they're for.</summary>
+    public Func<bool> NeedsScope { get; set; } = () => false;
+
+    /// <summary>Whether an edit is waiting for that.</summary>
+    public bool IsHeld { get; private set; }
+
+    /// <summary>Identifies the text that's being edited. The browser keeps it with what isn't saved yet.</summary>
+    public string BasisHash { get; private set; } = "";
+
+    /// <summary>Whether the stored question also has a colleague's edits, which the draft doesn't show.</summary>
+    /// <remarks>They stay out of the draft, where they could replace typing that hasn't arrived yet.</remarks>
+    public bool HasUnseenEdits { get; private set; }
+
+    /// <summary>Whether the draft has another key than the text that it began with.</summary>
+    public bool HasNewKey => Draft.Form is { } form && ReadForm(_basis) is { } basis && !form.HasSameKey(basis);
+
+    /// <summary>A task that completes when all edits so far have been processed.</summary>
+    public Task Saving { get; private set; } = Task.CompletedTask;
+
+    public async Task Open(Guid user, Guid team, TeamQuestion teamQuestion)
+    {
+        _user = user;
+        _team = team;
+        TeamQuestion = teamQuestion;
+        Outcome = TeamOutcome.Succeeded;
+        IsHeld = false;
+        HasUnseenEdits = false;
+        _openedAt = time.GetUtcNow();
+        Draft = new QuestionDraft(TeamQuestionText.WithoutId(teamQuestion.LatestSource));
+        _savedText = Draft.GetText();
+
+        // This text may be a colleague's, which an edit to an earlier one mustn't replace.
+        _seenHashes.Clear();
+        SetBasis(teamQuestion.LatestSource);
+        Checked = await checker.Check(user, teamQuestion.Question.Id, Draft);
+    }
+
+    /// <summary>Notes which text the browser's unsaved edits were made to, such as before a crash.</summary>
+    /// <param name="answer">The answer that the page showed then, as Markdown, or empty.</param>
+    public void RestoreBasis(string hash, string answer)
+    {
+        if (!_isRestoredFromOlderText && !_seenHashes.Contains(hash))
+        {
+            _isRestoredFromOlderText = true;
+            _earlierAnswer = QuestionFormParser.Parse(answer);
+        }
+    }
+
+    public Task Save()
+    {
+        // The browser has restored all of its fields by the first save.
+        if (_earlierAnswer is not null && Draft.Form is not null && ReadForm(_basis) is { } loaded)
+        {
+            RestoredAnswer.Rebase(Draft.Form, loaded, _earlierAnswer);
+        }
+
+        _earlierAnswer = null;
+        Saving = SaveAfter(Saving);
+        return Saving;
+    }
+
+    /// <summary>Replaces the draft. The caller saves it.</summary>
+    public void Reset(string source) => Draft = new QuestionDraft(TeamQuestionText.WithoutId(source));
+
+    /// <summary>Lets the next save put the member's edits over the text that a conflict has shown.</summary>
+    public void AllowOverwrite()
+    {
+        _overwritable = TeamQuestion.LatestSource;
+
+        // That text stays in the history, even if the same member wrote it in another tab.
+        _openedAt = time.GetUtcNow();
+    }
+
+    /// <summary>Saves the draft as an edit of a copy, which has the text that the member began with.</summary>
+    public async Task<TeamOutcome> SaveAs(Question copy)
+    {
+        var draft = await checker.Check(_user, copy.Id, Draft);
+        _openedAt = DateTimeOffset.MaxValue;
+        return await Retries.Run(() => Write(copy.Id, copy.Source, draft));
+    }
+
+    private static QuestionForm? ReadForm(string source) => new QuestionDraft(TeamQuestionText.WithoutId(source)).Form;
+
+    private async Task SaveAfter(Task previous)
+    {
+        await previous;
+        var text = Draft.GetText();
+        IsHeld = text != _savedText && NeedsScope();
+        if (IsHeld)
+        {
+            return;
+        }
+
+        if (text == _savedText && TeamQuestion.IncompleteSource is null && Outcome == TeamOutcome.Succeeded)
+        {
+            _isRestoredFromOlderText = false;
+            return;
+        }
+
+        await SaveDraft(text);
+    }
+
+    private async Task SaveDraft(string text)
+    {
+        // The member keeps typing, so read all of the draft before the first await.
+        var merged = Draft.Copy();
+        Checked = await checker.Check(_user, TeamQuestion.Question.Id, Draft);
+
+        // No stored text is empty, so that basis conflicts with any text but the one that's being saved.
+        var outcome = await WriteAndReload(_isRestoredFromOlderText ? "" : _basis, Checked);
+        var hasUnseenEdits = false;
+        if (outcome == TeamOutcome.EditConflict)
+        {
+            var isMerged = TryMerge(merged);
+            var result = await checker.Check(_user, TeamQuestion.Question.Id, merged);
+            KeptSource = result.Source;
+            if (isMerged || TeamQuestion.LatestSource == _overwritable)
+            {
+                outcome = await WriteAndReload(TeamQuestion.LatestSource, result);
+                Checked = Checked with { Problem = result.Problem };
+                hasUnseenEdits = merged.GetText() != text;
+            }
+        }
+
+        _overwritable = null;
+        Outcome = outcome;
+        if (outcome == TeamOutcome.Succeeded)
+        {
+            _savedText = text;
+            SetBasis(Checked.Question?.Source ?? Checked.Source);
+            HasUnseenEdits = hasUnseenEdits;
+        }
+    }
+
+    /// <summary>Takes a colleague's other fields into a copy of the draft. Returns false after a conflict.</summary>
+    private bool TryMerge(QuestionDraft copy)
+    {
+        var basis = ReadForm(_basis);
+        var theirs = ReadForm(TeamQuestion.LatestSource);
+        if (basis is null || theirs is null || (copy.Form is null && !copy.TryShowForm()))
+        {
+            return false;
+        }
+
+        var merge = QuestionFormMerge.Apply(basis, theirs, copy.Form!);
+        return !merge.HasConflict && !_isRestoredFromOlderText;
+    }
+
+    private async Task<TeamOutcome> WriteAndReload(string basis, CheckedDraft draft)
+    {
+        var outcome = await Retries.Run(() => Write(TeamQuestion.Question.Id, basis, draft));
+        TeamQuestion = await Retries.Run(() => questionStore.Find(_user, _team, TeamQuestion.Question.Id))
+            ?? TeamQuestion;
+        return outcome;
+    }
+
+    private Task<TeamOutcome> Write(string id, string basis, CheckedDraft draft) =>
+        draft.Question is { } question
+            ? autosave.Save(_user, _team, new AutosaveEdit(basis, question, _openedAt))
+            : autosave.SaveIncomplete(_user, _team, id, basis, draft.Source);
+
+    private void SetBasis(string source)
+    {
+        _basis = source;
+        _isRestoredFromOlderText = false;
+        BasisHash = Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(source)));
+        _seenHashes.Add(BasisHash);
+    }
+}

@@ -1,0 +1,43 @@
+using Interview.Data.Teams.Members;
+using Interview.Data.Teams.TeamQuestions;
+
+namespace Interview.Web.Hiring.TeamQuestions;
+
+/// <summary>Display labels for the states and history of a team's questions.</summary>
+internal static class TeamQuestionLabels
+{
+    /// <summary>What a state means for the team.</summary>
+    public static string Explain(TeamQuestion teamQuestion, Team team) => teamQuestion.State switch
+    {
+        TeamQuestionState.Draft or TeamQuestionState.InReview when !team.ReviewsQuestions =>
+            "Your sets can't ask this question yet.",
+        TeamQuestionState.Draft => "Your question sets can use it once a second person approves it.",
+        TeamQuestionState.InReview => "A second person has to approve it.",
+        _ => "This question is retired. People who are already invited may still get it.",
+    };
+
+    /// <summary>The label for a completed step.</summary>
+    public static string GetLabel(TeamQuestionStep step) => step switch
+    {
+        TeamQuestionStep.Written => "wrote this text",
+        TeamQuestionStep.Commented => "commented",
+        TeamQuestionStep.SentToReview => "asked for a review",
+        TeamQuestionStep.SentBack => "asked for changes",
+        TeamQuestionStep.Published => "made it available",
+        _ => "retired it",
+    };
+
+    /// <summary>The label of a question's button. Without approval, there's nothing to approve.</summary>
+    public static string GetButtonLabel(TeamQuestionStep step, Team team) =>
+        step == TeamQuestionStep.Published && !team.ReviewsQuestions ? "Make it available" : GetButtonLabel(step);
+
+    /// <summary>The label of the button that performs the step.</summary>
+    public static string GetButtonLabel(TeamQuestionStep step) => step switch
+    {
+        TeamQuestionStep.SentToReview => "Ask for approval",
+        TeamQuestionStep.SentBack => "Send back",
+        TeamQuestionStep.Published => "Approve",
+        TeamQuestionStep.Retired => "Retire",
+        _ => "Comment",
+    };
+}
