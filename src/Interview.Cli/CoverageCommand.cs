@@ -4,7 +4,7 @@ using Interview.Questions;
 
 namespace Interview.Cli;
 
-/// <summary><c>coverage</c>: reports each module's amount of content and its gaps.</summary>
+/// <summary><c>coverage</c>: reports each subject's amount of content and its gaps.</summary>
 internal static class CoverageCommand
 {
     public static Command Create(Defaults defaults)
@@ -14,45 +14,45 @@ internal static class CoverageCommand
         return options.CreateCommand("coverage", Purpose, (bank, arguments) =>
         {
             var output = arguments.InvocationConfiguration.Output;
-            var modules = Coverage.Of(bank);
+            var subjects = Coverage.Of(bank);
             if (options.WantsJson(arguments))
             {
-                WriteJson(output, modules);
+                WriteJson(output, subjects);
             }
             else
             {
-                Write(output, modules);
+                Write(output, subjects);
             }
 
             return ExitCode.Done;
         });
     }
 
-    private static void WriteJson(TextWriter output, ImmutableArray<ModuleCoverage> modules) =>
-        BankOptions.WriteJson(output, modules.Select(module => new
+    private static void WriteJson(TextWriter output, ImmutableArray<SubjectCoverage> subjects) =>
+        BankOptions.WriteJson(output, subjects.Select(subject => new
         {
-            Module = module.Module.Slug,
-            Questions = module.Questions.Length,
-            module.Kinds,
-            Topics = module.Topics.Select(topic => new
+            Module = subject.Subject.Slug,
+            Questions = subject.Questions.Length,
+            subject.Kinds,
+            Topics = subject.Topics.Select(topic => new
             {
                 Topic = topic.Topic.Slug,
                 topic.HasGuide,
                 Kinds = topic.Questions.CountBy(question => question.Kind).ToDictionary(StringComparer.Ordinal),
                 Levels = topic.Questions.CountBy(question => question.Level).ToDictionary(),
             }),
-            Unproved = module.Questions.Where(question => !Coverage.IsProved(question)).Select(item => item.Id),
-            module.Gaps,
+            Unproved = subject.Questions.Where(question => !Coverage.IsProved(question)).Select(item => item.Id),
+            subject.Gaps,
         }));
 
-    private static void Write(TextWriter output, ImmutableArray<ModuleCoverage> modules)
+    private static void Write(TextWriter output, ImmutableArray<SubjectCoverage> subjects)
     {
-        foreach (var module in modules)
+        foreach (var subject in subjects)
         {
             output.WriteLine(
-                $"{module.Module.Slug}: topics {module.Topics.Length}, questions {module.Questions.Length}, "
-                + $"proved {module.Questions.Count(Coverage.IsProved)}, kinds {module.Kinds.Length}");
-            foreach (var gap in module.Gaps)
+                $"{subject.Subject.Slug}: topics {subject.Topics.Length}, questions {subject.Questions.Length}, "
+                + $"proved {subject.Questions.Count(Coverage.IsProved)}, kinds {subject.Kinds.Length}");
+            foreach (var gap in subject.Gaps)
             {
                 output.WriteLine($"  {gap}");
             }

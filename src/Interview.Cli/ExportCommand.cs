@@ -51,10 +51,10 @@ internal static class ExportCommand
     private static List<Question> SelectQuestions(QuestionBank bank, string? topic, string? quiz)
     {
         IEnumerable<Question> questions = quiz is null ? bank.Questions : bank.FindQuiz(quiz)?.Questions ?? [];
-        return [.. questions.Where(question => topic is null || IsInTopicOrModule(question, topic))];
+        return [.. questions.Where(question => topic is null || IsInTopicOrSubject(question, topic))];
     }
 
-    private static bool IsInTopicOrModule(Question question, string slug) =>
+    private static bool IsInTopicOrSubject(Question question, string slug) =>
         question.Topic == slug || question.Topic.StartsWith($"{slug}/", StringComparison.Ordinal);
 
     private static byte[]? ReadPicture(string[] folders, string address)

@@ -67,10 +67,10 @@ internal sealed class ImportCommand
 
     private int Run(ParseResult arguments, string path)
     {
-        var folder = new ModuleFolder(arguments.GetRequiredValue(_to));
+        var folder = new SubjectFolder(arguments.GetRequiredValue(_to));
         var error = arguments.InvocationConfiguration.Error;
-        var beforeRenaming = Read(arguments, path, folder.Module);
-        var import = beforeRenaming.Among(folder.Module, folder.ReadQuestions());
+        var beforeRenaming = Read(arguments, path, folder.SubjectSlug);
+        var import = beforeRenaming.Among(folder.SubjectSlug, folder.ReadQuestions());
         if (import.Problem is { } problem)
         {
             foreach (var note in import.Notes.Where(note => note != problem))
@@ -110,14 +110,14 @@ internal sealed class ImportCommand
         }
     }
 
-    private Import Read(ParseResult arguments, string path, string module)
+    private Import Read(ParseResult arguments, string path, string subject)
     {
         var console = arguments.InvocationConfiguration;
         var defaults = new ImportDefaults(
             arguments.GetValue(_topic), arguments.GetValue(_level), arguments.GetValue(_source));
         using var input = File.OpenRead(path);
         var reader = new ImportReader(
-            module, defaults, ReadingProgress.Start(input, console.Error, TimeProvider.System))
+            subject, defaults, ReadingProgress.Start(input, console.Error, TimeProvider.System))
         {
             Format = arguments.GetValue(_format),
             SheetOptions = _sheet.Parse(arguments),
@@ -145,11 +145,11 @@ internal sealed class ImportCommand
     }
 
     private void Report(
-        ParseResult arguments, Import import, ModuleFolder folder, string path, IEnumerable<string> renamed)
+        ParseResult arguments, Import import, SubjectFolder folder, string path, IEnumerable<string> renamed)
     {
         var output = arguments.InvocationConfiguration.Output;
         var isDryRun = arguments.GetValue(_dryRun);
-        var files = import.Files.Select(file => ModuleFolder.GetPath(folder.Module, file)).ToList();
+        var files = import.Files.Select(file => SubjectFolder.GetPath(folder.SubjectSlug, file)).ToList();
         var lintBytes = import.Files.Sum(file => LintBytesPerQuestion + (LintBytesPerCharacter * file.Text.Length));
         var canLint = lintBytes < LimitedReader.AvailableMemory;
         var gaps = isDryRun || !canLint ? [] : folder.Lint(import.Files).ToList();

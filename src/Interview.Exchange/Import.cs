@@ -31,12 +31,12 @@ public sealed record Import(ImmutableArray<ImportedFile> Files, ImmutableArray<N
     public IReadOnlySet<string> ColumnParts { get; init; } = ImmutableHashSet<string>.Empty;
 
     /// <summary>Renames the files so that each reuses an existing name only if it's the same question.</summary>
-    /// <param name="module">The name of the destination module.</param>
+    /// <param name="subject">The name of the destination subject.</param>
     /// <param name="there">The text of the existing questions, keyed by file name.</param>
-    public Import Among(string module, IReadOnlyDictionary<string, string> there)
+    public Import Among(string subject, IReadOnlyDictionary<string, string> there)
     {
         var matcher = new ReimportMatcher(there, Files.Select(file => file.Name), Identified);
-        return this with { Files = [.. Files.Select(file => file.WithId($"{module}/{matcher.GetName(file)}"))] };
+        return this with { Files = [.. Files.Select(file => file.WithId($"{subject}/{matcher.GetName(file)}"))] };
     }
 
     /// <summary>Returns a copy that has a note in place of each question that's in doubt.</summary>

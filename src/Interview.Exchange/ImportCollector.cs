@@ -6,10 +6,10 @@ namespace Interview.Exchange;
 
 /// <summary>Collects the questions, images, warnings, and unused text during an import.</summary>
 /// <param name="progress">Receives the running count after each question.</param>
-/// <param name="module">The name of the destination module.</param>
+/// <param name="subject">The name of the destination subject.</param>
 /// <param name="add">Receives each question as soon as it's read, and returns the text of its file.</param>
 internal sealed class ImportCollector(
-    IProgress<int>? progress = null, string module = "module", Func<Item, string>? add = null)
+    IProgress<int>? progress = null, string subject = "module", Func<Item, string>? add = null)
 {
     private const int MaxItems = 250_000;
     private const int MaxNotes = 50_000;
@@ -44,7 +44,7 @@ internal sealed class ImportCollector(
     public HashSet<string> ColumnParts { get; } = [with(StringComparer.Ordinal)];
 
     /// <summary>The pictures that the questions show.</summary>
-    public ImportedPictures Album { get; } = new(module);
+    public ImportedPictures Album { get; } = new(subject);
 
     /// <summary>The warning for the first skipped question, or null if none was skipped.</summary>
     public Note? FirstSkipped { get; private set; }

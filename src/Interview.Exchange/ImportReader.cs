@@ -8,7 +8,7 @@ using Interview.Exchange.Spreadsheets;
 namespace Interview.Exchange;
 
 /// <summary>Reads one file of questions, for the command and for the import pages.</summary>
-public sealed class ImportReader(string module, ImportDefaults defaults, IProgress<int>? progress = null)
+public sealed class ImportReader(string subject, ImportDefaults defaults, IProgress<int>? progress = null)
 {
     private readonly FileNames _names = new();
     private readonly List<ImportedFile> _files = [];
@@ -24,7 +24,7 @@ public sealed class ImportReader(string module, ImportDefaults defaults, IProgre
 
     public Import Read(Stream input, string fileName)
     {
-        var collector = new ImportCollector(progress, module, Add) { SheetOptions = SheetOptions };
+        var collector = new ImportCollector(progress, subject, Add) { SheetOptions = SheetOptions };
         try
         {
             var bytes = LimitedReader.Bytes(input);
@@ -65,7 +65,7 @@ public sealed class ImportReader(string module, ImportDefaults defaults, IProgre
     private string Add(Item item)
     {
         var name = _names.Next(item);
-        var id = $"{module}/{name}";
+        var id = $"{subject}/{name}";
         var text = item.File is { } file ? MarkdownFormat.Rename(file, id) : BankText.Write(item, id, defaults);
         item = PromptCheck.AddDoubt(item);
         _files.Add(new ImportedFile(name, text)
@@ -75,7 +75,7 @@ public sealed class ImportReader(string module, ImportDefaults defaults, IProgre
             Doubts = item.Doubts,
             Fixable = IsForPreview && item.File is null ? new FixableQuestion(item, defaults) : null,
         });
-        if (FileNames.IsIdentified(item, module, name))
+        if (FileNames.IsIdentified(item, subject, name))
         {
             _identified.Add(name);
         }

@@ -43,7 +43,7 @@ public sealed record ImportedFile(string Name, string Text)
         BankText.Write(BankItem.FromQuestion(variant), variant.Id, new ImportDefaults()));
 
     /// <summary>Returns the question with a new ID and a matching file name.</summary>
-    /// <param name="id">The module and the name, such as <c>replication/quorum-overlap</c>.</param>
+    /// <param name="id">The subject and the name, such as <c>replication/quorum-overlap</c>.</param>
     public ImportedFile WithId(string id)
     {
         var renamed = new ImportedFile(id[(id.LastIndexOf('/') + 1)..], MarkdownFormat.Rename(Text, id));

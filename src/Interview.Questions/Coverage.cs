@@ -8,15 +8,15 @@ namespace Interview.Questions;
 /// <summary>Measures how well the bank's questions and guides cover each topic.</summary>
 public static class Coverage
 {
-    /// <summary>Returns each module's coverage, in the order of <c>topics.yaml</c>.</summary>
-    public static ImmutableArray<ModuleCoverage> Of(QuestionBank bank)
+    /// <summary>Returns each subject's coverage, in the order of <c>topics.yaml</c>.</summary>
+    public static ImmutableArray<SubjectCoverage> Of(QuestionBank bank)
     {
         var guides = bank.Guides.Select(guide => guide.Topic).ToHashSet(StringComparer.Ordinal);
         var questions = bank.Questions.ToLookup(question => question.Topic, StringComparer.Ordinal);
-        var modules = bank.Topics
+        var subjects = bank.Topics
             .Select(topic => new TopicCoverage(topic, guides.Contains(topic.Slug), [.. questions[topic.Slug]]))
-            .GroupBy(coverage => coverage.Topic.Module);
-        return [.. modules.Select(topics => new ModuleCoverage(topics.Key, [.. topics]))];
+            .GroupBy(coverage => coverage.Topic.Subject);
+        return [.. subjects.Select(topics => new SubjectCoverage(topics.Key, [.. topics]))];
     }
 
     /// <summary>Whether running something decides the answer: the question's run, a drill, or the judge.</summary>
@@ -24,10 +24,10 @@ public static class Coverage
         question is DrillQuestion or CodeQuestion || KeyProof.IsProved(question);
 }
 
-/// <summary>The question and guide coverage of a module.</summary>
-/// <param name="Module">The module.</param>
+/// <summary>The question and guide coverage of a subject.</summary>
+/// <param name="Subject">The subject.</param>
 /// <param name="Topics">Its topics in the order of teaching.</param>
-public sealed record ModuleCoverage(Module Module, ImmutableArray<TopicCoverage> Topics)
+public sealed record SubjectCoverage(Subject Subject, ImmutableArray<TopicCoverage> Topics)
 {
     private const int MinKinds = 5;
 
@@ -48,7 +48,7 @@ public sealed record ModuleCoverage(Module Module, ImmutableArray<TopicCoverage>
             var gaps = new List<string>();
             if (Kinds.Length < MinKinds)
             {
-                gaps.Add($"{Module.Title} needs {MinKinds} kinds of question and has {Kinds.Length}.");
+                gaps.Add($"{Subject.Title} needs {MinKinds} kinds of question and has {Kinds.Length}.");
             }
 
             gaps.AddRange(Topics.SelectMany(topic => topic.Gaps));

@@ -9,7 +9,7 @@ namespace Interview.Questions;
 /// <param name="Also">Other forms of the term, such as its plural.</param>
 public sealed record GlossaryTerm(string Name, string Says, string Topic, ImmutableArray<string> Also)
 {
-    /// <summary>The modules and topics in which the word has this meaning. Empty if it always does.</summary>
+    /// <summary>The subjects and topics in which the word has this meaning. Empty if it always does.</summary>
     internal ImmutableArray<string> Only { get; init; } = [];
 
     internal bool AppliesTo(string topic) => Only.IsEmpty || Only.Any(scope => IsInScope(topic, scope));

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Questions;
 
-/// <summary>A topic's study guide, from <c>guides/&lt;module&gt;/&lt;topic&gt;.md</c>.</summary>
+/// <summary>A topic's study guide, from <c>guides/&lt;subject&gt;/&lt;topic&gt;.md</c>.</summary>
 /// <param name="Topic">The topic's slug, such as <c>replication/quorum</c>, which is also the path of the file.</param>
 /// <param name="Summary">One sentence that says what it is.</param>
 /// <param name="Sources">The supporting citations. There is at least one.</param>

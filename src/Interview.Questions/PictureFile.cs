@@ -4,7 +4,7 @@ using Interview.Questions.Rendering;
 namespace Interview.Questions;
 
 /// <summary>
-/// Maps image URLs to files: <c>/pictures/replication/ring.png</c> is next to that module's questions, and
+/// Maps image URLs to files: <c>/pictures/replication/ring.png</c> is next to that subject's questions, and
 /// <c>/images/ring.png</c> is in <c>wwwroot</c>.
 /// </summary>
 public static class PictureFile
@@ -22,10 +22,10 @@ public static class PictureFile
         ],
         StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>Returns the URL of an image stored with a module's questions.</summary>
-    /// <param name="module">The module, such as <c>replication</c>.</param>
+    /// <summary>Returns the URL of an image stored with a subject's questions.</summary>
+    /// <param name="subject">The subject, such as <c>replication</c>.</param>
     /// <param name="name">The name of the file, such as <c>ring.png</c>.</param>
-    public static string AddressOf(string module, string name) => $"{QuestionPicturePrefix}{module}/{name}";
+    public static string AddressOf(string subject, string name) => $"{QuestionPicturePrefix}{subject}/{name}";
 
     /// <summary>Returns the media type for a file's extension, or null if it isn't a supported image.</summary>
     /// <param name="name">The name of a file.</param>

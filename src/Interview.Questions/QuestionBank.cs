@@ -123,7 +123,7 @@ public sealed class QuestionBank : IQuestionSource
     /// <summary>The study plans, by slug.</summary>
     public ImmutableArray<StudyPlan> Plans => _plans.Value;
 
-    /// <summary>The misconceptions of <c>misconceptions.yaml</c>, by module.</summary>
+    /// <summary>The misconceptions of <c>misconceptions.yaml</c>, by subject.</summary>
     public ImmutableArray<Misconception> Misconceptions => _misconceptions.Value;
 
     /// <summary>

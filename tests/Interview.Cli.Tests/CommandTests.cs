@@ -127,7 +127,7 @@ public sealed class CommandTests : IDisposable
     }
 
     [Fact]
-    public async Task Coverage_counts_a_module_and_lists_its_gaps()
+    public async Task Coverage_counts_a_subject_and_lists_its_gaps()
     {
         var result = await Cli.Run(_folder.Path, "coverage", "--content", _folder.Path);
 

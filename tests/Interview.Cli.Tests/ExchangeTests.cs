@@ -10,7 +10,7 @@ public sealed class ExchangeTests : IDisposable
         .Write("questions/replication/overlap.md", Samples.SingleChoice)
         .Write("questions/replication/number.md", Samples.Numeric);
 
-    private string Module => Path.Combine(_folder.Path, "questions", "replication");
+    private string Subject => Path.Combine(_folder.Path, "questions", "replication");
 
     public void Dispose() => _folder.Dispose();
 
@@ -43,7 +43,7 @@ public sealed class ExchangeTests : IDisposable
         _folder.Write("quiz.txt", Aiken);
 
         var result = await Cli.Run(
-            _folder.Path, "import", "quiz.txt", "--format", "aiken", "--to", Module, "--topic", "replication/quorum");
+            _folder.Path, "import", "quiz.txt", "--format", "aiken", "--to", Subject, "--topic", "replication/quorum");
 
         Assert.Equal(0, result.ExitCode);
         Assert.Contains("share.md:6: The key \"level\" has no value.", result.Output, StringComparison.Ordinal);
@@ -56,15 +56,15 @@ public sealed class ExchangeTests : IDisposable
     {
         _folder.Write("list.txt", "- Why log?\n- Why lock? (Expected: races)\n");
 
-        var held = await Cli.Run(_folder.Path, "import", "list.txt", "--to", Module);
+        var held = await Cli.Run(_folder.Path, "import", "list.txt", "--to", Subject);
 
         Assert.Equal(2, held.ExitCode);
         Assert.Matches("list.txt:2: .* was held back. The prompt seems to contain its answer", held.Output);
-        Assert.Empty(Directory.GetFiles(Module, "why-lock*"));
+        Assert.Empty(Directory.GetFiles(Subject, "why-lock*"));
 
-        await Cli.Run(_folder.Path, "import", "list.txt", "--to", Module, "--replace", "--include-held");
+        await Cli.Run(_folder.Path, "import", "list.txt", "--to", Subject, "--replace", "--include-held");
 
-        Assert.Single(Directory.GetFiles(Module, "why-lock*"));
+        Assert.Single(Directory.GetFiles(Subject, "why-lock*"));
     }
 
     [Fact]
@@ -72,11 +72,11 @@ public sealed class ExchangeTests : IDisposable
     {
         _folder.Write("quiz.aiken", Aiken + "\nAnd this?\nA) One\n");
 
-        var result = await Cli.Run(_folder.Path, "import", "quiz.aiken", "--to", Module);
+        var result = await Cli.Run(_folder.Path, "import", "quiz.aiken", "--to", Subject);
 
         Assert.Equal(2, result.ExitCode);
         Assert.StartsWith("quiz.aiken:7: and-this.md was held back.", result.Output, StringComparison.Ordinal);
-        Assert.Equal(3, Directory.GetFiles(Module).Length);
+        Assert.Equal(3, Directory.GetFiles(Subject).Length);
     }
 
     [Fact]
@@ -84,13 +84,13 @@ public sealed class ExchangeTests : IDisposable
     {
         _folder.Write("quiz.aiken", "And this?\nA) One\n\nOr this?\nANSWER: A\n");
 
-        var result = await Cli.Run(_folder.Path, "import", "quiz.aiken", "--to", Module);
+        var result = await Cli.Run(_folder.Path, "import", "quiz.aiken", "--to", Subject);
 
         Assert.Equal(1, result.ExitCode);
         Assert.Equal(
             2, result.Error.Split('\n').Count(line => line.Contains("was held back. Th", StringComparison.Ordinal)));
         Assert.Contains("Nothing was written.", result.Error, StringComparison.Ordinal);
-        Assert.Equal(2, Directory.GetFiles(Module).Length);
+        Assert.Equal(2, Directory.GetFiles(Subject).Length);
     }
 
     [Fact]
@@ -98,15 +98,15 @@ public sealed class ExchangeTests : IDisposable
     {
         _folder.Write("one.md", Samples.SingleChoice.Replace("What do", "What would", StringComparison.Ordinal));
 
-        var refused = await Cli.Run(_folder.Path, "import", "one.md", "--to", Module);
-        var tried = await Cli.Run(_folder.Path, "import", "one.md", "--to", Module, "--dry-run", "--replace");
+        var refused = await Cli.Run(_folder.Path, "import", "one.md", "--to", Subject);
+        var tried = await Cli.Run(_folder.Path, "import", "one.md", "--to", Subject, "--dry-run", "--replace");
 
         Assert.Equal(1, refused.ExitCode);
         Assert.Contains("questions/replication/overlap.md already exists.", refused.Error, StringComparison.Ordinal);
         Assert.Contains("questions/replication/overlap.md would be written.", tried.Output, StringComparison.Ordinal);
         Assert.Equal(
             Samples.SingleChoice.ReplaceLineEndings("\n"),
-            await File.ReadAllTextAsync(Path.Combine(Module, "overlap.md"), TestContext.Current.CancellationToken));
+            await File.ReadAllTextAsync(Path.Combine(Subject, "overlap.md"), TestContext.Current.CancellationToken));
     }
 
     [Theory]
@@ -133,19 +133,19 @@ public sealed class ExchangeTests : IDisposable
     public async Task Another_question_with_the_same_title_gets_a_file_of_its_own(string first, string second)
     {
         _folder.Write("first.gift", first).Write("second.gift", second);
-        var module = Path.Combine(_folder.Path, "questions", "clocks");
-        await Cli.Run(_folder.Path, "import", "first.gift", "--to", module);
+        var subject = Path.Combine(_folder.Path, "questions", "clocks");
+        await Cli.Run(_folder.Path, "import", "first.gift", "--to", subject);
 
-        var added = await Cli.Run(_folder.Path, "import", "second.gift", "--to", module);
-        var refused = await Cli.Run(_folder.Path, "import", "second.gift", "--to", module);
-        var replaced = await Cli.Run(_folder.Path, "import", "second.gift", "--to", module, "--replace");
+        var added = await Cli.Run(_folder.Path, "import", "second.gift", "--to", subject);
+        var refused = await Cli.Run(_folder.Path, "import", "second.gift", "--to", subject);
+        var replaced = await Cli.Run(_folder.Path, "import", "second.gift", "--to", subject, "--replace");
 
         Assert.Equal((0, 1, 0), (added.ExitCode, refused.ExitCode, replaced.ExitCode));
         Assert.Contains(".md is another question, so this one is ", added.Output, StringComparison.Ordinal);
         Assert.Contains("-2.md already exists.", refused.Error, StringComparison.Ordinal);
-        var texts = Directory.GetFiles(module).Select(file => File.ReadAllText(file).Split("---\n")[^1]);
+        var texts = Directory.GetFiles(subject).Select(file => File.ReadAllText(file).Split("---\n")[^1]);
         Assert.Equal(2, texts.Distinct(StringComparer.Ordinal).Count());
-        Assert.Equal(2, Directory.GetFiles(module).Length);
+        Assert.Equal(2, Directory.GetFiles(subject).Length);
     }
 
     [Fact]
@@ -154,12 +154,12 @@ public sealed class ExchangeTests : IDisposable
         _folder.Write(
             "quiz.gift", "[html]Who leads? <img src\\='data\\:image/svg+xml,%3Csvg/%3E' alt\\='A ring'> {}");
 
-        var result = await Cli.Run(_folder.Path, "import", "quiz.gift", "--to", Module);
+        var result = await Cli.Run(_folder.Path, "import", "quiz.gift", "--to", Subject);
 
         Assert.Equal(0, result.ExitCode);
         Assert.DoesNotContain("is broken", result.Output, StringComparison.Ordinal);
         Assert.Equal("<svg/>", await File.ReadAllTextAsync(
-            Assert.Single(Directory.GetFiles(Module, "*.svg")), TestContext.Current.CancellationToken));
+            Assert.Single(Directory.GetFiles(Subject, "*.svg")), TestContext.Current.CancellationToken));
     }
 
     [Fact]
@@ -183,7 +183,7 @@ public sealed class ExchangeTests : IDisposable
     {
         _folder.Write("quiz.gift", string.Concat(Enumerable.Repeat("Do two majorities share a node? {T}\n\n", 40_000)));
 
-        var result = await Cli.Run(_folder.Path, "import", "quiz.gift", "--to", Module, "--dry-run");
+        var result = await Cli.Run(_folder.Path, "import", "quiz.gift", "--to", Subject, "--dry-run");
 
         Assert.StartsWith("Reading 1 MB.\n", result.Error, StringComparison.Ordinal);
     }
@@ -197,13 +197,13 @@ public sealed class ExchangeTests : IDisposable
     private async Task AssertBothAreKept(string first, string second)
     {
         _folder.Write("first.md", first).Write("second.md", second);
-        var module = Path.Combine(_folder.Path, "questions", "clocks");
+        var subject = Path.Combine(_folder.Path, "questions", "clocks");
 
-        await Cli.Run(_folder.Path, "import", "first.md", "--to", module);
-        await Cli.Run(_folder.Path, "import", "second.md", "--to", module, "--replace");
-        Assert.Equal(2, Directory.GetFiles(module).Length);
+        await Cli.Run(_folder.Path, "import", "first.md", "--to", subject);
+        await Cli.Run(_folder.Path, "import", "second.md", "--to", subject, "--replace");
+        Assert.Equal(2, Directory.GetFiles(subject).Length);
 
-        await Cli.Run(_folder.Path, "import", "second.md", "--to", module, "--replace");
-        Assert.Equal(2, Directory.GetFiles(module).Length);
+        await Cli.Run(_folder.Path, "import", "second.md", "--to", subject, "--replace");
+        Assert.Equal(2, Directory.GetFiles(subject).Length);
     }
 }

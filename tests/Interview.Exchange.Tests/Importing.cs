@@ -6,9 +6,9 @@ namespace Interview.Exchange.Tests;
 internal static class Importing
 {
     public static Import Read(
-        string format, Stream input, string module, ImportDefaults defaults, IProgress<int>? progress = null)
+        string format, Stream input, string subject, ImportDefaults defaults, IProgress<int>? progress = null)
     {
-        var reader = new ImportReader(module, defaults, progress) { Format = ExchangeFormats.Find(format).Name };
+        var reader = new ImportReader(subject, defaults, progress) { Format = ExchangeFormats.Find(format).Name };
         var import = reader.Read(input, "");
 
         var notedLines = import.Notes.Select(note => note.Line).ToHashSet();

@@ -31,7 +31,7 @@ public sealed class PictureCoverageTests
     public void The_core_subjects_keep_their_pictures(string subject, int minOwnRuns, int maxWithNothing)
     {
         var questions = ShippedContent.Bank.Questions
-            .Where(question => ShippedContent.Bank.FindTopic(question.Topic)?.Module.Slug == subject)
+            .Where(question => ShippedContent.Bank.FindTopic(question.Topic)?.Subject.Slug == subject)
             .ToLookup(Classify);
 
         var counts = Enum.GetValues<Picture>().Select(picture => $"{picture} {questions[picture].Count()}");

@@ -3,11 +3,11 @@ namespace Interview.Questions.Tests;
 public sealed class CoverageTests
 {
     [Fact]
-    public void What_a_module_lacks_is_said_for_it_and_for_each_topic()
+    public void What_a_subject_lacks_is_said_for_it_and_for_each_topic()
     {
         using var folder = new ContentFolder().Write("questions/replication/claim.md", Samples.TrueFalse);
 
-        var module = Assert.Single(Coverage.Of(folder.Load()));
+        var subject = Assert.Single(Coverage.Of(folder.Load()));
 
         Assert.Equal(
             [
@@ -16,7 +16,7 @@ public sealed class CoverageTests
                 "replication/quorum has fewer than 2 questions.",
                 "replication/quorum has no question of level 3 or higher.",
             ],
-            module.Gaps);
+            subject.Gaps);
     }
 
     [Fact]

@@ -31,7 +31,7 @@ public sealed class ExtraFolderTests : IDisposable
     }
 
     [Fact]
-    public void Its_topics_join_their_modules()
+    public void Its_topics_join_their_subjects()
     {
         _extra.Write("topics.yaml", """
             modules:
@@ -50,7 +50,7 @@ public sealed class ExtraFolderTests : IDisposable
         Assert.Empty(bank.Faults);
         Assert.Equal(
             ["Replication: Quorums", "Replication: Our regions", "Our systems: Orders"],
-            bank.Topics.Select(topic => $"{topic.Module.Title}: {topic.Title}"));
+            bank.Topics.Select(topic => $"{topic.Subject.Title}: {topic.Title}"));
     }
 
     [Fact]

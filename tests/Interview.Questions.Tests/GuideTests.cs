@@ -184,7 +184,7 @@ public sealed class GuideTests : IDisposable
     [InlineData("/guides/replication/quorum", true)]
     [InlineData("/guides/replication/qorum", false)]
     [InlineData("/guides/repl", false)]
-    public void A_link_to_a_guide_names_a_module_and_maybe_a_topic(string address, bool leads)
+    public void A_link_to_a_guide_names_a_subject_and_maybe_a_topic(string address, bool leads)
     {
         var faults = _folder.Write(Path, Good.Replace("Each has", $"[Each]({address}) has", StringComparison.Ordinal))
             .Load().Faults;

@@ -25,7 +25,7 @@ public sealed class MisconceptionTests
         var wrong = ((ChoiceQuestion)bank.Questions.Single()).Options.Where(option => !option.IsRight).ToList();
         Assert.Equal("Two sets of W and R replicas out of N share one where W + R > N.", wrong[0].Feedback!.Plain);
         Assert.Equal("It is any set that is large enough.", wrong[1].Feedback!.Plain);
-        Assert.Equal(("Sets can miss", "replication"), (bank.Misconceptions[0].Name, bank.Misconceptions[0].Module));
+        Assert.Equal(("Sets can miss", "replication"), (bank.Misconceptions[0].Name, bank.Misconceptions[0].Subject));
     }
 
     [Theory]

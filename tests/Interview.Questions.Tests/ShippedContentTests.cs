@@ -47,8 +47,8 @@ public class ShippedContentTests
         Repository.AssertNone(AnswerProof.Lint(Bank).Select(fault => fault.ToString()));
 
     [Fact]
-    public void Every_topic_has_a_guide_and_two_questions_and_every_module_five_kinds() =>
-        Repository.AssertNone(Coverage.Of(Bank).SelectMany(module => module.Gaps));
+    public void Every_topic_has_a_guide_and_two_questions_and_every_subject_five_kinds() =>
+        Repository.AssertNone(Coverage.Of(Bank).SelectMany(subject => subject.Gaps));
 
     [Fact]
     public void Every_stage_of_a_mock_interview_can_be_asked_in_a_question_set() =>

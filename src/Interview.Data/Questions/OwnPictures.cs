@@ -13,7 +13,7 @@ public sealed partial class OwnPictures(IDbContextFactory<InterviewDb> contexts)
 
     private const int MaxBytes = MaxMegabytes * 1024 * 1024;
 
-    private const string Folder = $"/pictures/{OwnQuestions.Module}/";
+    private const string Folder = $"/pictures/{OwnQuestions.SubjectSlug}/";
 
     /// <summary>Returns a learner's image by file name, or null if it doesn't exist.</summary>
     /// <param name="user">The learner's ID, or null if no learner exists yet.</param>

@@ -14,13 +14,13 @@ public sealed class OwnQuestions(
     IQuestionSource bank,
     TimeProvider time) : IDisposable
 {
-    /// <summary>The module slug used in the IDs of custom questions.</summary>
-    public const string Module = "own";
+    /// <summary>The subject slug used in the IDs of custom questions.</summary>
+    public const string SubjectSlug = "own";
 
     /// <summary>The maximum number of custom questions per learner.</summary>
     public const int MaxQuestions = 2000;
 
-    private const string Prefix = Module + "/";
+    private const string Prefix = SubjectSlug + "/";
 
     private readonly OwnQuestionParser _parser = new(bank);
 

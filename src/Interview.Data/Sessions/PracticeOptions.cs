@@ -9,12 +9,12 @@ namespace Interview.Data.Sessions;
 /// <summary>The options for a practice session.</summary>
 /// <param name="Wish">The session's priority when selecting questions.</param>
 /// <param name="Length">The number of questions, from 1 to <see cref="MaxQuestions"/>.</param>
-/// <param name="Modules">The slugs of the modules to ask about; empty for all.</param>
+/// <param name="Subjects">The slugs of the subjects to ask about; empty for all.</param>
 /// <param name="Kinds">The names of the kinds to ask; empty for all.</param>
 public sealed record PracticeOptions(
     Wish Wish,
     int Length,
-    [property: JsonPropertyName("Modules")] ImmutableArray<string> Modules,
+    [property: JsonPropertyName("Modules")] ImmutableArray<string> Subjects,
     ImmutableArray<string> Kinds)
 {
     /// <summary>The maximum number of questions in a session.</summary>

@@ -24,13 +24,15 @@ internal sealed partial class FileNames(params IEnumerable<string> taken)
         return Reserve(name.Length > 0 ? name : "question");
     }
 
-    /// <summary>Determines whether a question's ID alone says that it's the module's file of that name.</summary>
-    /// <remarks>Different IDs can give the same name: it drops the module, most symbols, and a long ID's end.</remarks>
-    public static bool IsIdentified(Item item, string module, string name)
+    /// <summary>Determines whether a question's ID alone says that it's the subject's file of that name.</summary>
+    /// <remarks>
+    /// Different IDs can give the same name: it drops the subject, most symbols, and a long ID's end.
+    /// </remarks>
+    public static bool IsIdentified(Item item, string subject, string name)
     {
-        // The site's exports have random IDs, which are unique without their module.
+        // The site's exports have random IDs, which are unique without their subject.
         var isRandom = Guid.TryParse(name, out _);
-        if (item.Id == $"{module}/{name}" || isRandom)
+        if (item.Id == $"{subject}/{name}" || isRandom)
         {
             return true;
         }

@@ -6,8 +6,8 @@ using Interview.Questions;
 namespace Interview.Exchange.Items;
 
 /// <summary>Collects imported images and gives each a unique file name.</summary>
-/// <param name="module">The name of the destination module.</param>
-internal sealed class ImportedPictures(string module)
+/// <param name="subject">The name of the destination subject.</param>
+internal sealed class ImportedPictures(string subject)
 {
     private const string DataUrlPrefix = "data:";
     private const string EmbeddedName = "picture";
@@ -66,7 +66,7 @@ internal sealed class ImportedPictures(string module)
             ? ""
             : FileNames.Slugify(Path.GetFileNameWithoutExtension(Uri.UnescapeDataString(address)));
         var file = AppendHash(name, bytes) + extension;
-        var newAddress = PictureFile.AddressOf(module, file);
+        var newAddress = PictureFile.AddressOf(subject, file);
         _pictures[newAddress] = (file, bytes);
         return newAddress;
     }

@@ -75,9 +75,9 @@ internal sealed record LinkTargets(
 
     private void CheckGuide(LinkUse link, string guide, FaultList faults)
     {
-        // A link can name a topic as module/topic or as module#topic.
+        // A link can name a topic as module/topic or as subject#topic.
         var isTopic = Topics.Contains(guide.Replace('#', '/'));
-        if (!isTopic && !IsModule(guide))
+        if (!isTopic && !IsSubject(guide))
         {
             faults.Add(
                 link.Line,
@@ -86,7 +86,7 @@ internal sealed record LinkTargets(
         }
     }
 
-    private bool IsModule(string slug) => Topics.Any(topic => topic.StartsWith($"{slug}/", StringComparison.Ordinal));
+    private bool IsSubject(string slug) => Topics.Any(topic => topic.StartsWith($"{slug}/", StringComparison.Ordinal));
 
     private void CheckPath(LinkUse link, FaultList faults)
     {

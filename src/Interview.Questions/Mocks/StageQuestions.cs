@@ -7,7 +7,7 @@ namespace Interview.Questions.Mocks;
 /// <remarks>Each question has its own source text, so its snapshot survives edits to the interview.</remarks>
 internal static class StageQuestions
 {
-    private const string Module = "mocks";
+    private const string Subject = "mocks";
     private const string PromptHeading = "### ";
     private const string Fact = "`fact: ";
 
@@ -33,7 +33,7 @@ internal static class StageQuestions
         return mock.Stages
             .Select(stage =>
             {
-                var id = $"{Module}/{mock.Slug}-{stage.Name.ToLowerInvariant().Replace(' ', '-')}";
+                var id = $"{Subject}/{mock.Slug}-{stage.Name.ToLowerInvariant().Replace(' ', '-')}";
                 var text = WriteSource(id, mock, stage.Name, opening, sections);
                 return QuestionReader.Read(id, BankFile.FromText($"questions/{id}.md", text), registers).Question;
             })

@@ -86,16 +86,16 @@ internal sealed class BankReader
         entry => $"{entry.Capacity.Kind} {entry.Capacity.Unit}").Entries;
 
     private Registers ReadRegisters() => new(
-        ByModule(Register(ReadRequired("topics.yaml"), TopicsReader.Read, topic => topic.Slug)),
+        BySubject(Register(ReadRequired("topics.yaml"), TopicsReader.Read, topic => topic.Slug)),
         Register(ReadRequired("sources.yaml"), SourcesReader.Read, source => source.Key),
         Register(ReadOptional("misconceptions.yaml"), MisconceptionsReader.Read, misconception => misconception.Name),
         stories: []);
 
-    /// <summary>Groups topics by module slug, keeping the module's first title across folders.</summary>
-    private static Register<Topic> ByModule(Register<Topic> topics)
+    /// <summary>Groups topics by subject slug, keeping the subject's first title across folders.</summary>
+    private static Register<Topic> BySubject(Register<Topic> topics)
     {
-        var joined = topics.Entries.GroupBy(topic => topic.Module.Slug, StringComparer.Ordinal)
-            .SelectMany(module => module, (module, topic) => topic with { Module = module.First().Module })
+        var joined = topics.Entries.GroupBy(topic => topic.Subject.Slug, StringComparer.Ordinal)
+            .SelectMany(subject => subject, (subject, topic) => topic with { Subject = subject.First().Subject })
             .ToImmutableArray();
         return new(joined, joined.ToFrozenDictionary(topic => topic.Slug, StringComparer.Ordinal), topics.IsWhole);
     }

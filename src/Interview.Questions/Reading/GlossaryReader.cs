@@ -56,7 +56,7 @@ internal static class GlossaryReader
         };
     }
 
-    /// <summary>Reads the slug of a module or a topic. Anything else is reported as an unknown topic.</summary>
+    /// <summary>Reads the slug of a subject or a topic. Anything else is reported as an unknown topic.</summary>
     private static string ReadScope(YamlText scope, Registers registers, FaultList faults)
     {
         var isKnown = registers.Topics.Any(topic => GlossaryTerm.IsInScope(topic.Slug, scope.Value));

@@ -3,7 +3,7 @@ using Interview.Questions.Rendering;
 
 namespace Interview.Questions.Reading;
 
-/// <summary>Reads <c>misconceptions.yaml</c>, which lists names and corrections by module.</summary>
+/// <summary>Reads <c>misconceptions.yaml</c>, which lists names and corrections by subject.</summary>
 internal static class MisconceptionsReader
 {
     /// <summary>Returns the valid misconceptions, in file order.</summary>
@@ -16,12 +16,12 @@ internal static class MisconceptionsReader
         }
 
         var found = new Dictionary<string, Misconception>(StringComparer.OrdinalIgnoreCase);
-        var modules = new Fields(root, file.Faults, root.Entries.Select(module => module.Key));
-        foreach (var module in root.Entries)
+        var subjects = new Fields(root, file.Faults, root.Entries.Select(subject => subject.Key));
+        foreach (var subject in root.Entries)
         {
-            foreach (var entry in modules.Map(module.Key)?.Entries ?? [])
+            foreach (var entry in subjects.Map(subject.Key)?.Entries ?? [])
             {
-                var misconception = ReadMisconception(entry, module.Key, file.Faults);
+                var misconception = ReadMisconception(entry, subject.Key, file.Faults);
                 if (misconception is null)
                 {
                     continue;
@@ -38,7 +38,7 @@ internal static class MisconceptionsReader
         return [.. found.Values.OrderBy(misconception => misconception.Line)];
     }
 
-    private static Misconception? ReadMisconception(YamlEntry entry, string module, FaultList faults)
+    private static Misconception? ReadMisconception(YamlEntry entry, string subject, FaultList faults)
     {
         var name = entry.Key;
         if (entry.Value is not YamlText { Value.Length: > 0 } repair)
@@ -58,6 +58,6 @@ internal static class MisconceptionsReader
 
         var text = MarkdownBody.Parse(repair.Value, linesBefore: repair.Line - 1, MarkdownBody.WithinPage);
         faults.Add(text.Faults);
-        return new Misconception(name, module, text.RenderInline(text.Blocks)) { Line = entry.Line };
+        return new Misconception(name, subject, text.RenderInline(text.Blocks)) { Line = entry.Line };
     }
 }

@@ -14,6 +14,6 @@ internal static class Slug
     public static bool Is(ReadOnlySpan<char> text) =>
         text.Length is > 0 and <= MaxLength && !text.ContainsAnyExcept(Allowed);
 
-    /// <summary>Whether a text is a module and a name with a slash between them.</summary>
-    public static bool IsPath(string text) => text.Split('/') is [var module, var name] && Is(module) && Is(name);
+    /// <summary>Whether a text is a subject and a name with a slash between them.</summary>
+    public static bool IsPath(string text) => text.Split('/') is [var subject, var name] && Is(subject) && Is(name);
 }

@@ -18,9 +18,9 @@ internal static class TopicsReader
         foreach (var map in new Fields(root, file.Faults, ["modules"]).Maps("modules"))
         {
             var fields = new Fields(map, file.Faults, ["slug", "title", "short-title", "topics"]);
-            var module = new Module(fields.Text("slug"), fields.Text("title"));
-            module = module with { ShortTitle = fields.OptionalText("short-title") ?? module.Title };
-            topics.AddRange(fields.Maps("topics").Select(topic => ReadTopic(topic, module, file.Faults)));
+            var subject = new Subject(fields.Text("slug"), fields.Text("title"));
+            subject = subject with { ShortTitle = fields.OptionalText("short-title") ?? subject.Title };
+            topics.AddRange(fields.Maps("topics").Select(topic => ReadTopic(topic, subject, file.Faults)));
         }
 
         var duplicates = topics.GroupBy(topic => topic.Slug, StringComparer.Ordinal)
@@ -37,9 +37,9 @@ internal static class TopicsReader
         ];
     }
 
-    private static Topic ReadTopic(YamlMap map, Module module, FaultList faults)
+    private static Topic ReadTopic(YamlMap map, Subject subject, FaultList faults)
     {
         var fields = new Fields(map, faults, ["slug", "title"]);
-        return new Topic(fields.Text("slug"), fields.Text("title"), module);
+        return new Topic(fields.Text("slug"), fields.Text("title"), subject);
     }
 }

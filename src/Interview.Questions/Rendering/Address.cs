@@ -49,8 +49,8 @@ internal static class Address
             return null;
         }
 
-        var isModuleOfGuides = path.Split('/') is ["", "guides", { Length: > 0 }];
-        return isModuleOfGuides ? $"{path}/{topic}" : null;
+        var isSubjectOfGuides = path.Split('/') is ["", "guides", { Length: > 0 }];
+        return isSubjectOfGuides ? $"{path}/{topic}" : null;
     }
 
     private static AddressKind ClassifyScheme(string address, string scheme)

@@ -70,7 +70,7 @@ internal sealed class YearOfPractice(QuestionBank bank, DateTimeOffset end)
         var sessions = Enumerable.Range(1, days).Select(ago => end.AddDays(-ago)).Reverse()
             .Select(start => (Id: NextId(), Start: start))
             .ToArray();
-        var options = JsonSerializer.Serialize(new PracticeOptions(Wish.Best, AnswersPerDay, Modules: [], Kinds: []));
+        var options = JsonSerializer.Serialize(new PracticeOptions(Wish.Best, AnswersPerDay, Subjects: [], Kinds: []));
         await database.Add("sessions", SessionColumns, sessions.Select(session => new object?[]
         {
             session.Id, learner, "practice", "Practice", "Practice", true, session.Start, null,

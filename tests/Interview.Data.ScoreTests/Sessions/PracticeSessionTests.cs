@@ -14,7 +14,7 @@ public abstract class PracticeSessionTests(Database database)
         return await database.Practice.Reveal(user ?? learner.User, learner.Session, item, Learner.Cancel);
     }
 
-    private static readonly Module Module = new("tests", "Tests");
+    private static readonly Subject Subject = new("tests", "Tests");
 
     [Fact]
     public async Task The_next_question_comes_when_the_last_one_is_settled()
@@ -183,7 +183,7 @@ public abstract class PracticeSessionTests(Database database)
     private async Task<SessionOutcome> Ask(Learner learner, string id) =>
         await database.Practice.Ask(learner.User, await learner.GetSession(), Chosen(id), Learner.Cancel);
 
-    private ChosenQuestion Chosen(string id) => new(database.Bank.Put(SelfGraded.Ask(id)), Module, "Because.");
+    private ChosenQuestion Chosen(string id) => new(database.Bank.Put(SelfGraded.Ask(id)), Subject, "Because.");
 }
 
 public sealed class PracticeSessionsOnSqlite(SqliteDatabase database)

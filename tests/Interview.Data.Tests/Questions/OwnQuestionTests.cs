@@ -85,7 +85,7 @@ public abstract class OwnQuestionTests(Database database)
             owner,
             new PracticeOptions(Wish.Best, 1, [], []),
             asksConfidence: false,
-            new ChosenQuestion(question, new Module("own", "Your questions"), "Because."),
+            new ChosenQuestion(question, new Subject("own", "Your questions"), "Because."),
             Learner.Cancel);
         await database.Cards.Answer(owner, question, "1", confidence: null, Learner.Cancel);
 

@@ -48,7 +48,7 @@ public abstract class MisreadAnswerTests(Database database)
             user,
             new PracticeOptions(Wish.Best, 1, [], []),
             asksConfidence: false,
-            new ChosenQuestion(question, new Module("tests", "Tests"), "Because."),
+            new ChosenQuestion(question, new Subject("tests", "Tests"), "Because."),
             Cancel);
         await database.Sessions.Answer(new Submission(user, session, 0, 1, "2", Confidence: null), Cancel);
         await database.Sessions.Answer(new Submission(user, session, 0, 2, "1500", Confidence: null), Cancel);

@@ -105,12 +105,12 @@ internal sealed class Learner(Goal goal)
 
     public void Take(DayAnswer answer) => _answers.Add(answer);
 
-    /// <summary>Answers 30 topics, round-robin by module with new topics first. The first answers are wrong.</summary>
+    /// <summary>Answers 30 topics, round-robin by subject with new topics first. The first answers are wrong.</summary>
     private void TakeExam(int day)
     {
         var asked = _answers.Select(answer => answer.Question).ToHashSet();
-        var questions = SavedSyllabus.Modules
-            .SelectMany(module => module
+        var questions = SavedSyllabus.Subjects
+            .SelectMany(topicSubject => topicSubject
                 .Select(topic => topic.QuestionsFor(Goal.Level).Select(question => question.Id).ToList())
                 .Where(ids => !ids.TrueForAll(asked.Contains))
                 .OrderBy(ids => ids.Exists(asked.Contains))

@@ -18,11 +18,11 @@ internal static class SavedSyllabus
     public static Syllabus WithRound { get; } = Create(index =>
         index switch { < 6 => TopicPriority.Essential, < 30 => TopicPriority.InRound, _ => TopicPriority.Other });
 
-    /// <summary>Each module's topics, in teaching order.</summary>
-    public static ImmutableArray<ImmutableArray<SyllabusTopic>> Modules { get; } =
+    /// <summary>Each subject's topics, in teaching order.</summary>
+    public static ImmutableArray<ImmutableArray<SyllabusTopic>> Subjects { get; } =
     [
         .. Lines["topic"].OrderBy(words => Number(words[4])).GroupBy(words => words[2], Topic)
-            .Select(module => module.ToImmutableArray()),
+            .Select(subject => subject.ToImmutableArray()),
     ];
 
     public static string Beside(string name, [CallerFilePath] string thisFile = "") =>

@@ -26,13 +26,13 @@ public sealed class GalleryTests(App app)
     }
 
     [Fact]
-    public async Task The_modules_stand_in_their_order()
+    public async Task The_subjects_stand_in_their_order()
     {
         var page = await _browser.Page("/scenarios");
 
         var shown = page.QuerySelectorAll("main section > h3").Select(heading => heading.TextContent).ToList();
-        var modules = Bank.Topics.Select(topic => topic.Module.Title).Distinct(StringComparer.Ordinal).ToList();
-        Assert.Equal(modules.Intersect(shown, StringComparer.Ordinal), shown.Where(modules.Contains));
+        var subjects = Bank.Topics.Select(topic => topic.Subject.Title).Distinct(StringComparer.Ordinal).ToList();
+        Assert.Equal(subjects.Intersect(shown, StringComparer.Ordinal), shown.Where(subjects.Contains));
         Assert.Contains("Replication and quorums", shown);
     }
 
@@ -69,7 +69,7 @@ public sealed class GalleryTests(App app)
     [Theory]
     [InlineData("q=quorum+overlap", "quorum")]
     [InlineData("q=QUORUM&module=replication", "quorum")]
-    public async Task Words_and_module_find_a_scenario(string query, string found)
+    public async Task Words_and_subject_find_a_scenario(string query, string found)
     {
         var page = await _browser.Page($"/scenarios?{query}");
 
@@ -78,7 +78,7 @@ public sealed class GalleryTests(App app)
     }
 
     [Fact]
-    public async Task A_module_keeps_to_itself()
+    public async Task A_subject_keeps_to_itself()
     {
         var page = await _browser.Page("/scenarios?module=replication");
 
@@ -100,7 +100,7 @@ public sealed class GalleryTests(App app)
     [Theory]
     [InlineData("module=nowhere", "“nowhere”")]
     [InlineData("module=%3Cb%3E", "“<b>”")]
-    public async Task A_module_that_is_not_there_is_said_and_left_out(string query, string says)
+    public async Task A_subject_that_is_not_there_is_said_and_left_out(string query, string says)
     {
         var page = await _browser.Page($"/scenarios?{query}");
 

@@ -46,7 +46,7 @@ public sealed class CoreTopicTests(App app)
 
     [Fact]
     public void Every_topic_of_the_core_subjects_has_situations() => Assert.All(
-        Bank.Topics.Where(topic => topic.Module.Slug is "concurrency" or "replication" or "failures" or "consensus"),
+        Bank.Topics.Where(topic => topic.Subject.Slug is "concurrency" or "replication" or "failures" or "consensus"),
         topic => Assert.True(Bank.FindSituations(topic.Slug) is not null, topic.Slug));
 
     private static bool IsClosed(Question question) => ClosedKinds.Contains(question.Kind, StringComparer.Ordinal);

@@ -22,7 +22,7 @@ public sealed class QuestionListTests(AppWithClock app) : PlanTest(app)
             practice.QuerySelectorAll(".core-subject h2").Select(Text));
         Assert.Equal(
             ["concurrency", "replication", "failures", "consensus", "ordering"],
-            all.Select(id => Bank.FindTopic(Bank.Find(id)!.Topic)!.Module.Slug).Distinct().Take(5));
+            all.Select(id => Bank.FindTopic(Bank.Find(id)!.Topic)!.Subject.Slug).Distinct().Take(5));
     }
 
     [Fact]

@@ -10,10 +10,10 @@ internal static class AttemptScores
     public static RankedCandidate Summarize(GradedAttempt attempt)
     {
         var row = attempt.Candidate!;
-        var modules = TallyByTopic(attempt, GetModuleSlug)
-            .Where(module => module.Tally.Count > 1) // one question says too little about a topic
-            .OrderByDescending(module => module.Tally.Share).ToList();
-        var areModulesTied = modules.Count == 0 || modules[0].Tally.Share == modules[^1].Tally.Share;
+        var subjects = TallyByTopic(attempt, GetSubjectSlug)
+            .Where(subject => subject.Tally.Count > 1) // one question says too little about a topic
+            .OrderByDescending(subject => subject.Tally.Share).ToList();
+        var areSubjectsTied = subjects.Count == 0 || subjects[0].Tally.Share == subjects[^1].Tally.Share;
         return new RankedCandidate(
             row.Id,
             row.Number,
@@ -21,8 +21,8 @@ internal static class AttemptScores
             attempt.Points,
             attempt.MaxPoints,
             EstimateRange(attempt),
-            areModulesTied ? null : modules[0].Key,
-            areModulesTied ? null : modules[^1].Key,
+            areSubjectsTied ? null : subjects[0].Key,
+            areSubjectsTied ? null : subjects[^1].Key,
             attempt.Metadata.Reviews.Length,
             !attempt.IsScored,
             row.Decision)
@@ -50,7 +50,7 @@ internal static class AttemptScores
     public static ImmutableArray<(int Key, Tally Tally)> TallyByLevel(GradedAttempt attempt) =>
         Tally.By(ListGraded(attempt), item => item.Question.Level, item => item.Score!.Value);
 
-    private static string GetModuleSlug(string topic) =>
+    private static string GetSubjectSlug(string topic) =>
         topic.IndexOf('/', StringComparison.Ordinal) is >= 0 and var slash ? topic[..slash] : topic;
 
     private static (double Low, double High)? EstimateRange(GradedAttempt attempt)

@@ -9,8 +9,8 @@ namespace Interview.Data.Teams.Reports;
 /// <param name="Points">The total points earned on graded answers.</param>
 /// <param name="Highest">The maximum points available on graded answers.</param>
 /// <param name="LikelyPoints">The likely range of the points, given the margin of error, or null if unknown.</param>
-/// <param name="Strongest">The slug of the highest-scoring module, or null if all are equal.</param>
-/// <param name="Weakest">The slug of the lowest-scoring module, or null if all are equal.</param>
+/// <param name="Strongest">The slug of the highest-scoring subject, or null if all are equal.</param>
+/// <param name="Weakest">The slug of the lowest-scoring subject, or null if all are equal.</param>
 /// <param name="Reviews">The number of members who have reviewed the answers.</param>
 /// <param name="NeedsReview">Whether any answer is still ungraded.</param>
 /// <param name="Decision">The decision on the test, until <see cref="LatestDecisions"/> has replaced it.</param>

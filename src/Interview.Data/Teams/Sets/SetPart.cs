@@ -34,7 +34,7 @@ public sealed record FixedPart(string Question) : SetPart
 
 /// <summary>A random draw of questions, made separately for each candidate.</summary>
 /// <param name="Count">The number of questions to draw.</param>
-/// <param name="Topic">The slug of a topic or a module.</param>
+/// <param name="Topic">The slug of a topic or a subject.</param>
 /// <param name="From">The lowest level, from 1.</param>
 /// <param name="To">The highest level, up to 5.</param>
 /// <param name="Kind">The kind of question, as question files name it; null for all but code.</param>

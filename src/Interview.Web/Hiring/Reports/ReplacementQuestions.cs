@@ -8,7 +8,7 @@ namespace Interview.Web.Hiring.Reports;
 internal static class ReplacementQuestions
 {
     /// <summary>
-    /// Finds a question in the same module, within one level, that isn't overexposed itself. Prefers the same topic,
+    /// Finds a question in the same subject, within one level, that isn't overexposed itself. Prefers the same topic,
     /// then the same kind and level, a nonpublic answer, and the fewest candidates. Returns null if there is none.
     /// </summary>
     /// <param name="overexposed">The question to replace.</param>
@@ -27,11 +27,11 @@ internal static class ReplacementQuestions
             .FirstOrDefault();
 
     private static bool IsSimilar(Question question, Question other) =>
-        GetModule(question) == GetModule(other)
+        GetSubject(question) == GetSubject(other)
         && Math.Abs(question.Level - other.Level) <= 1
         && NeedsLongAnswer(question) == NeedsLongAnswer(other);
 
-    private static string GetModule(Question question) => question.Topic.Split('/')[0];
+    private static string GetSubject(Question question) => question.Topic.Split('/')[0];
 
     private static bool NeedsLongAnswer(Question question) => question.Kind is "open" or "code";
 }

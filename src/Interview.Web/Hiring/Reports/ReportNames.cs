@@ -6,9 +6,9 @@ namespace Interview.Web.Hiring.Reports;
 /// <summary>Display names for topics and candidates in reports.</summary>
 internal static class ReportNames
 {
-    /// <summary>The short title of a module, by its slug.</summary>
-    public static string GetModuleName(this QuestionBank bank, string slug) =>
-        bank.Topics.FirstOrDefault(topic => topic.Module.Slug == slug)?.Module.ShortTitle ?? slug;
+    /// <summary>The short title of a subject, by its slug.</summary>
+    public static string GetSubjectName(this QuestionBank bank, string slug) =>
+        bank.Topics.FirstOrDefault(topic => topic.Subject.Slug == slug)?.Subject.ShortTitle ?? slug;
 
     /// <summary>The title of a topic, by its slug.</summary>
     public static string GetTopicName(this QuestionBank bank, string slug) => bank.FindTopic(slug)?.Title ?? slug;

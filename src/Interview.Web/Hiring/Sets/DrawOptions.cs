@@ -27,13 +27,14 @@ internal static class DrawOptions
         .. ListTopics(bank),
     ];
 
-    /// <summary>Lists each module, followed by its topics.</summary>
+    /// <summary>Lists each subject, followed by its topics.</summary>
     public static IEnumerable<SelectOption> ListTopics(QuestionBank bank) =>
-        bank.Topics.GroupBy(topic => topic.Module).SelectMany(topics =>
+        bank.Topics.GroupBy(topic => topic.Subject).SelectMany(topics =>
         {
-            var module = topics.Key;
-            var wholeModule = new SelectOption(module.Slug, $"{module.Title} (all)", module.Title);
-            return topics.Select(topic => new SelectOption(topic.Slug, topic.Title, module.Title)).Prepend(wholeModule);
+            var subject = topics.Key;
+            var wholeSubject = new SelectOption(subject.Slug, $"{subject.Title} (all)", subject.Title);
+            return topics.Select(topic => new SelectOption(topic.Slug, topic.Title, subject.Title))
+                .Prepend(wholeSubject);
         });
 
     public static ImmutableArray<SelectOption> ListKinds(QuestionBank bank) =>

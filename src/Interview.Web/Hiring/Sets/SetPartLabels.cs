@@ -33,10 +33,10 @@ public sealed class SetPartLabels(QuestionBank bank, IEnumerable<TeamQuestion> t
     /// <summary>A question from the bank or the team, or null.</summary>
     internal Question? FindQuestion(string id) => _own.GetValueOrDefault(id) ?? bank.FindForTeam(team, id);
 
-    /// <summary>The title of a topic or a module.</summary>
+    /// <summary>The title of a topic or a subject.</summary>
     internal string GetTopicTitle(string slug) =>
         bank.FindTopic(slug)?.Title
-        ?? bank.Topics.FirstOrDefault(topic => topic.Module.Slug == slug)?.Module.Title
+        ?? bank.Topics.FirstOrDefault(topic => topic.Subject.Slug == slug)?.Subject.Title
         ?? (slug.Length == 0 ? "any topic" : slug);
 
     private static string DescribeMissing(string id) =>

@@ -35,6 +35,6 @@ internal static class MockRelatedContent
     }
 
     /// <summary>Returns the slugs of the modules that contain a mock's topics.</summary>
-    public static IEnumerable<string> ListModules(MockInterview mock) =>
+    public static IEnumerable<string> ListSubjects(MockInterview mock) =>
         mock.Topics.Select(topic => topic.Split('/')[0]).Distinct(StringComparer.Ordinal);
 }

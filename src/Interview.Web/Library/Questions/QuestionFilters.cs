@@ -13,9 +13,9 @@ internal static class QuestionFilters
     public static IEnumerable<FilterOption> Levels =>
         Enumerable.Range(1, 5).Select(level => new FilterOption($"{level}", LevelLabels.GetLabel(level)));
 
-    /// <summary>Lists a filter option for each module, followed by its topics.</summary>
+    /// <summary>Lists a filter option for each subject, followed by its topics.</summary>
     public static IEnumerable<FilterOption> ListTopics(QuestionBank bank) =>
-        bank.Topics.GroupBy(topic => topic.Module).SelectMany(topics => ListModuleOptions(topics.Key, topics));
+        bank.Topics.GroupBy(topic => topic.Subject).SelectMany(topics => ListSubjectOptions(topics.Key, topics));
 
     /// <summary>Lists the kinds among the given questions.</summary>
     public static IEnumerable<FilterOption> ListKinds(IEnumerable<Question> questions) => questions
@@ -28,8 +28,8 @@ internal static class QuestionFilters
     public static FilterOption CreateOption(QuestionStatus status, int? count) =>
         new(SearchQuery.ToQueryValue(status), QuestionStatuses.GetLabel(status), count);
 
-    private static IEnumerable<FilterOption> ListModuleOptions(Module module, IEnumerable<Topic> topics) => topics
+    private static IEnumerable<FilterOption> ListSubjectOptions(Subject subject, IEnumerable<Topic> topics) => topics
         .Select(topic => new FilterOption(topic.Slug, topic.Title))
-        .Prepend(new FilterOption(module.Slug, $"{module.Title} (all)"))
-        .Select(option => option with { Group = module.Title });
+        .Prepend(new FilterOption(subject.Slug, $"{subject.Title} (all)"))
+        .Select(option => option with { Group = subject.Title });
 }

@@ -8,11 +8,11 @@ namespace Interview.Web.Library.Questions;
 internal static class QuestionImageEndpoints
 {
     public static void MapQuestionImages(this IEndpointRouteBuilder routes) =>
-        routes.MapGet("/pictures/{module}/{name}", GetImage);
+        routes.MapGet("/pictures/{subject}/{name}", GetImage);
 
-    private static IResult GetImage(string module, string name, ContentSource content)
+    private static IResult GetImage(string subject, string name, ContentSource content)
     {
-        var path = content.Find(folder => PictureFile.PathOf(folder, PictureFile.AddressOf(module, name)));
+        var path = content.Find(folder => PictureFile.PathOf(folder, PictureFile.AddressOf(subject, name)));
         return path is null ? AspNetResults.NotFound() : AspNetResults.File(path, PictureFile.MediaTypeOf(name));
     }
 }

@@ -29,7 +29,7 @@ public sealed record QuestionList(
 
     internal SearchQuery Query { get; private init; } = new();
 
-    /// <summary>The title of the list's topic or module, or null if it has none.</summary>
+    /// <summary>The title of the list's topic or subject, or null if it has none.</summary>
     internal string? TopicTitle { get; private init; }
 
     /// <summary>The rows that Next and a practice session can ask. A coding exercise has its own page.</summary>
@@ -119,7 +119,7 @@ public sealed record QuestionList(
     /// <summary>Sorts by subject and topic, and then easiest first.</summary>
     internal static IEnumerable<T> Sort<T>(IEnumerable<T> items, Func<T, Question> getQuestion, QuestionBank bank)
     {
-        var topicRanks = bank.Topics.OrderBy(topic => CoreSubjects.GetRank(topic.Module.Slug)).Index()
+        var topicRanks = bank.Topics.OrderBy(topic => CoreSubjects.GetRank(topic.Subject.Slug)).Index()
             .ToDictionary(topic => topic.Item.Slug, topic => topic.Index, StringComparer.Ordinal);
         return items.OrderBy(item => topicRanks.GetValueOrDefault(getQuestion(item).Topic, topicRanks.Count))
             .ThenBy(item => getQuestion(item).Level);
@@ -127,7 +127,7 @@ public sealed record QuestionList(
 
     private static string? FindTopicTitle(QuestionBank bank, SearchQuery query) =>
         bank.Topics.FirstOrDefault(topic => topic.Slug == query.Topic)?.Title
-        ?? bank.Topics.FirstOrDefault(topic => topic.Module.Slug == query.Topic)?.Module.Title;
+        ?? bank.Topics.FirstOrDefault(topic => topic.Subject.Slug == query.Topic)?.Subject.Title;
 
     private static string FormatHeading(int count, QuestionBank bank, SearchQuery query)
     {

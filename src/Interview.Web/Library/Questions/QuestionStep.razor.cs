@@ -80,7 +80,7 @@ public sealed partial class QuestionStep(QuestionBank bank, AnswerLog log, TimeP
         {
             // A review doesn't name its topic, which could give the answer away.
             var topic = bank.FindTopic(Question.Topic);
-            var subject = topic?.Module.Title ?? "Your questions";
+            var subject = topic?.Subject.Title ?? "Your questions";
             return _step switch
             {
                 null => subject,

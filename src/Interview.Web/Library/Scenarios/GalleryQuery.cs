@@ -12,7 +12,7 @@ internal sealed record GalleryQuery
 {
     public string Text { get; private init; } = "";
 
-    public string? Module { get; private init; }
+    public string? Subject { get; private init; }
 
     /// <summary>The filter on the user's saved items, such as bookmarks and notes.</summary>
     public BookmarkFilter Kept { get; init; }
@@ -23,8 +23,9 @@ internal sealed record GalleryQuery
     /// <summary>The IDs of the scenarios that match the words, best first.</summary>
     private ImmutableArray<string> TermMatches { get; init; } = [];
 
-    /// <summary>Parses the query. An unknown module is ignored and reported.</summary>
-    public static GalleryQuery Parse(QuestionBank bank, BankSearch search, string? text, string? module, string? kept)
+    /// <summary>Parses the query. An unknown subject is ignored and reported.</summary>
+    public static GalleryQuery Parse(
+        QuestionBank bank, BankSearch search, string? text, string? subjectSlug, string? kept)
     {
         var query = new GalleryQuery
         {
@@ -32,20 +33,20 @@ internal sealed record GalleryQuery
             TermMatches = FindTermMatches(search, text),
             Kept = BookmarkList.ParseFilter(SearchCategory.Scenarios, kept),
         };
-        if (string.IsNullOrEmpty(module))
+        if (string.IsNullOrEmpty(subjectSlug))
         {
             return query;
         }
 
-        if (bank.Topics.Any(topic => topic.Module.Slug == module))
+        if (bank.Topics.Any(topic => topic.Subject.Slug == subjectSlug))
         {
-            return query with { Module = module };
+            return query with { Subject = subjectSlug };
         }
 
-        return query with { Notice = $"There is no subject “{module}”; scenarios from every subject are listed." };
+        return query with { Notice = $"There is no subject “{subjectSlug}”; scenarios from every subject are listed." };
     }
 
-    /// <summary>The scenarios that are in the module and match the words, best match first.</summary>
+    /// <summary>The scenarios that are in the subject and match the words, best match first.</summary>
     /// <param name="all">All scenarios.</param>
     /// <param name="savedItems">The user's bookmarks and notes, keyed by item.</param>
     public ImmutableArray<ScenarioEntry> Filter(
@@ -57,7 +58,7 @@ internal sealed record GalleryQuery
         return
         [
             .. found
-                .Where(entry => Module is null || entry.Topic?.Module.Slug == Module)
+                .Where(entry => Subject is null || entry.Topic?.Subject.Slug == Subject)
                 .Where(entry => MatchesProgress(entry, savedItems)),
         ];
     }

@@ -46,9 +46,9 @@ public sealed record SearchQuery
     internal SearchQuery WithAllCategories() => this with { Category = null, Kind = null, Level = null, Status = null };
 
     /// <summary>
-    /// The topics of the module that <c>Topic</c> names. Their slugs don't have to start with the module's.
+    /// The topics of the subject that <c>Topic</c> names. Their slugs don't have to start with the subject's.
     /// </summary>
-    private ImmutableArray<string> ModuleTopics { get; init; } = [];
+    private ImmutableArray<string> SubjectTopics { get; init; } = [];
 
     /// <summary>Parses a URL. Invalid values are ignored and reported.</summary>
     /// <param name="bank">The bank, which knows the topics and kinds.</param>
@@ -65,9 +65,9 @@ public sealed record SearchQuery
             Text = text.Length > MaxTextLength ? text[..MaxTextLength] : text,
             Category = only
                 ?? ParseOption("in", "category", ListValues<SearchCategory>(), item => ToQueryValue(item!.Value)),
-            Topic = ParseOption("topic", "topic", ListTopicAndModuleSlugs(bank)),
-            ModuleTopics =
-                [.. bank.Topics.Where(topic => topic.Module.Slug == GetValue("topic")).Select(topic => topic.Slug)],
+            Topic = ParseOption("topic", "topic", ListTopicAndSubjectSlugs(bank)),
+            SubjectTopics =
+                [.. bank.Topics.Where(topic => topic.Subject.Slug == GetValue("topic")).Select(topic => topic.Slug)],
             Kind = ParseOption("kind", "kind", bank.Questions.Select(question => question.Kind)),
             Level = ParseOption("level", "level", Enumerable.Range(1, 5).Cast<int?>()),
             Status = ParseOption("status", "status", ListValues<QuestionStatus>(), item => ToQueryValue(item!.Value)),
@@ -109,8 +109,8 @@ public sealed record SearchQuery
     private static IEnumerable<T?> ListValues<T>()
         where T : struct, Enum => Enum.GetValues<T>().Cast<T?>();
 
-    private static IEnumerable<string> ListTopicAndModuleSlugs(QuestionBank bank) =>
-        bank.Topics.SelectMany(topic => new[] { topic.Slug, topic.Module.Slug });
+    private static IEnumerable<string> ListTopicAndSubjectSlugs(QuestionBank bank) =>
+        bank.Topics.SelectMany(topic => new[] { topic.Slug, topic.Subject.Slug });
 
     /// <summary>Gets a category's name in the URL and the form.</summary>
     internal static string ToQueryValue(SearchCategory category) => category.ToString().ToLowerInvariant();
@@ -127,7 +127,7 @@ public sealed record SearchQuery
 
     private bool MatchesTopic(string topic) =>
         topic == Topic || topic.StartsWith($"{Topic}/", StringComparison.Ordinal)
-        || ModuleTopics.Contains(topic, StringComparer.Ordinal);
+        || SubjectTopics.Contains(topic, StringComparer.Ordinal);
 
     /// <summary>Whether an entry passes the filters on what the reader has done.</summary>
     internal bool MatchesProgress(

@@ -21,10 +21,10 @@ internal sealed class ExplainEndpoints(TakeLoader loader, Takes takes, DayReader
     public static void MapExplain(IEndpointRouteBuilder routes)
     {
         routes.MapPost(
-            "/explain/{module}/{name}/step",
-            (string module, string name, Guid? take, [AsParameters] StepForm form, ExplainEndpoints endpoints,
-                HttpContext context) => endpoints.Execute($"{module}/{name}", take, form, context));
-        routes.MapPut("/explain/{module}/{name}/reply", RequestReply);
+            "/explain/{subject}/{name}/step",
+            (string subject, string name, Guid? take, [AsParameters] StepForm form, ExplainEndpoints endpoints,
+                HttpContext context) => endpoints.Execute($"{subject}/{name}", take, form, context));
+        routes.MapPut("/explain/{subject}/{name}/reply", RequestReply);
     }
 
     /// <summary>Has a model hear the take's answer. A reply that comes late is still kept with the take.</summary>

@@ -39,7 +39,7 @@ internal static class PracticeEndpoints
             return TypedResults.LocalRedirect(listUrl);
         }
 
-        var options = new PracticeOptions(Wish.Best, questions.Count, Modules: [], Kinds: [])
+        var options = new PracticeOptions(Wish.Best, questions.Count, Subjects: [], Kinds: [])
         {
             Questions = [.. questions.Select(question => question.Id)],
             ReturnUrl = listUrl,
@@ -51,7 +51,7 @@ internal static class PracticeEndpoints
     }
 
     private static async Task<IResult> Start(
-        [FromForm] FormValue[] module,
+        [FromForm(Name = "module")] FormValue[] subject,
         [FromForm] FormValue[] kind,
         [FromForm] string? wish,
         [FromForm] string? length,
@@ -64,11 +64,11 @@ internal static class PracticeEndpoints
             await picker.ListQuestions(context.User.GetVisitorId()),
             wish,
             FormText.ParseInt(length) ?? DefaultLength,
-            module.Select(formValue => formValue.Text),
+            subject.Select(formValue => formValue.Text),
             kind.Select(formValue => formValue.Text));
-        var areModulesUnknown = module.Length > 0 && options.Modules.IsEmpty;
+        var areSubjectsUnknown = subject.Length > 0 && options.Subjects.IsEmpty;
         var areKindsUnknown = kind.Length > 0 && options.Kinds.IsEmpty;
-        if (areModulesUnknown || areKindsUnknown)
+        if (areSubjectsUnknown || areKindsUnknown)
         {
             return RedirectToNoQuestions(options);
         }

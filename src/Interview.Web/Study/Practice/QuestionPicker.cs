@@ -23,8 +23,8 @@ internal sealed class QuestionPicker(
     DayReader days,
     TimeProvider time)
 {
-    /// <summary>The placeholder module for a learner's own questions.</summary>
-    public static readonly Module OwnQuestionsModule = new(OwnQuestions.Module, "Your questions");
+    /// <summary>The placeholder subject for a learner's own questions.</summary>
+    public static readonly Subject OwnQuestionsSubject = new(OwnQuestions.SubjectSlug, "Your questions");
 
     /// <summary>The number of variants to try when looking for one that the learner hasn't seen.</summary>
     private const int VariantsToTry = 8;
@@ -51,18 +51,18 @@ internal sealed class QuestionPicker(
     public async Task<ImmutableArray<Question>> ListQuestions(Guid? user, CancellationToken cancel = default) =>
         Questions.AddRange(await ownQuestions.ListForUser(user, cancel));
 
-    /// <summary>The slug of the module that a question is practiced with.</summary>
-    public string GetModuleSlug(Question question) => GetModule(question).Slug;
+    /// <summary>The slug of the subject that a question is practiced with.</summary>
+    public string GetSubjectSlug(Question question) => GetSubject(question).Slug;
 
-    /// <summary>The module that a question is practiced with.</summary>
-    public Module GetModule(Question question)
+    /// <summary>The subject that a question is practiced with.</summary>
+    public Subject GetSubject(Question question)
     {
         if (OwnQuestions.IsOwn(question.Id))
         {
-            return OwnQuestionsModule;
+            return OwnQuestionsSubject;
         }
 
-        return bank.FindTopic(question.Topic)?.Module ?? OwnQuestionsModule;
+        return bank.FindTopic(question.Topic)?.Subject ?? OwnQuestionsSubject;
     }
 
     /// <summary>
@@ -72,17 +72,17 @@ internal sealed class QuestionPicker(
         ImmutableArray<Question> questions,
         string? wish,
         int length,
-        IEnumerable<string> modules,
+        IEnumerable<string> subjects,
         IEnumerable<string> kinds)
     {
-        var knownModules = modules.Distinct(StringComparer.Ordinal)
-            .Where(slug => questions.Any(question => GetModuleSlug(question) == slug));
+        var knownSubjects = subjects.Distinct(StringComparer.Ordinal)
+            .Where(slug => questions.Any(question => GetSubjectSlug(question) == slug));
         var knownKinds = kinds.Distinct(StringComparer.Ordinal)
             .Where(kind => questions.Any(question => question.Kind == kind));
         return new PracticeOptions(
             FormText.ParseEnum<Wish>(wish) ?? Wish.Best,
             Math.Clamp(length, 1, PracticeOptions.MaxQuestions),
-            [.. knownModules],
+            [.. knownSubjects],
             [.. knownKinds]);
     }
 
@@ -235,7 +235,7 @@ internal sealed class QuestionPicker(
     }
 
     /// <summary>Choosing a topic or a kind of session wins over the plan.</summary>
-    private static bool FollowsPlan(PracticeOptions options) => options is { Wish: Wish.Best, Modules.IsEmpty: true };
+    private static bool FollowsPlan(PracticeOptions options) => options is { Wish: Wish.Best, Subjects.IsEmpty: true };
 
     /// <summary>
     /// Lists the pools to search, in order. With a plan: new questions on weak topics and on today's, then on those
@@ -296,7 +296,7 @@ internal sealed class QuestionPicker(
     }
 
     private async Task<ChosenQuestion> CreateChosenQuestion(Guid user, Question question, string why) =>
-        new(question.Draw(await PickLeastSeenSeed(user, question)), GetModule(question), why);
+        new(question.Draw(await PickLeastSeenSeed(user, question)), GetSubject(question), why);
 
     /// <summary>The seed of a variant that the learner has seen least often.</summary>
     private async Task<ulong> PickLeastSeenSeed(Guid user, Question question)
@@ -316,7 +316,7 @@ internal sealed class QuestionPicker(
     }
 
     private bool Matches(PracticeOptions options, Question question) =>
-        MatchesFilter(options.Modules, GetModuleSlug(question)) && MatchesFilter(options.Kinds, question.Kind);
+        MatchesFilter(options.Subjects, GetSubjectSlug(question)) && MatchesFilter(options.Kinds, question.Kind);
 
     private static bool MatchesFilter(ImmutableArray<string> selected, string name) =>
         selected.IsEmpty || selected.Contains(name, StringComparer.Ordinal);

@@ -101,9 +101,9 @@ internal sealed class ExamGenerator(QuestionBank bank, DayReader days)
     private static ImmutableArray<QuizSection> BuildSections(QuestionBank bank, List<Question> drawn) =>
     [
         .. drawn
-            .GroupBy(question => bank.FindTopic(question.Topic)!.Module)
-            .OrderBy(module => bank.Topics.IndexOf(bank.FindTopic(module.First().Topic)!))
-            .Select((module, index) => new QuizSection(
-                (index + 1).ToString(CultureInfo.InvariantCulture), module.Key.Title, [.. module])),
+            .GroupBy(question => bank.FindTopic(question.Topic)!.Subject)
+            .OrderBy(subject => bank.Topics.IndexOf(bank.FindTopic(subject.First().Topic)!))
+            .Select((subject, index) => new QuizSection(
+                (index + 1).ToString(CultureInfo.InvariantCulture), subject.Key.Title, [.. subject])),
     ];
 }

@@ -22,7 +22,7 @@ public sealed partial class QuizOverview
 
     private bool WarnsOfUnanswered => HasUnanswered && !IsAdaptive;
 
-    /// <summary>Adaptive practice mixes its modules, so it has only one group.</summary>
+    /// <summary>Adaptive practice mixes its subjects, so it has only one group.</summary>
     private IEnumerable<IGrouping<string, SessionItem>> Sections =>
         Session.Items.GroupBy(item => IsAdaptive ? "" : item.SectionTitle, StringComparer.Ordinal);
 

@@ -30,7 +30,7 @@ public sealed class SessionResult(Session session)
     public ImmutableArray<string> MissedIds =>
         [.. _items.Where(item => item.WasMissed).Select(item => item.Question.Id)];
 
-    /// <summary>The questions by section title. In adaptive practice, the sections are modules.</summary>
+    /// <summary>The questions by section title. In adaptive practice, the sections are subjects.</summary>
     public ILookup<string, SessionItem> Sections => _items.ToLookup(item => item.SectionTitle, StringComparer.Ordinal);
 
     /// <summary>The confidence statistics, or null if confidence wasn't asked or nothing was answered.</summary>

@@ -10,7 +10,7 @@ namespace Interview.Web.Study.Today;
 internal sealed class DayText(QuestionBank bank, SpokenQuestions spoken)
 {
     private const int MaxNamedTopics = 3;
-    private const int MaxNamedModules = 2;
+    private const int MaxNamedSubjects = 2;
     private const int CommonDesignCount = 10;
 
     /// <summary>Rounds to whole minutes, with a minimum of one.</summary>
@@ -70,7 +70,7 @@ internal sealed class DayText(QuestionBank bank, SpokenQuestions spoken)
 
         if (list[Activity.NewTopics] is { } topics)
         {
-            return FormatModules(topics);
+            return FormatSubjects(topics);
         }
 
         if (list[Activity.DayPage] is not null)
@@ -200,10 +200,10 @@ internal sealed class DayText(QuestionBank bank, SpokenQuestions spoken)
         return moreCommonCount < CommonDesignCount ? "It's one of the most common designs." : "";
     }
 
-    private string FormatModules(DayItem topics)
+    private string FormatSubjects(DayItem topics)
     {
-        var modules = topics.Subjects.CountBy(topic => bank.FindTopic(topic)!.Module.ShortTitle)
-            .OrderByDescending(module => module.Value).Select(module => module.Key).ToList();
-        return string.Join(" · ", modules.Take(MaxNamedModules));
+        var subjects = topics.Subjects.CountBy(topic => bank.FindTopic(topic)!.Subject.ShortTitle)
+            .OrderByDescending(subject => subject.Value).Select(subject => subject.Key).ToList();
+        return string.Join(" · ", subjects.Take(MaxNamedSubjects));
     }
 }

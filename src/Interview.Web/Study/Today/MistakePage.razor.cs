@@ -15,7 +15,7 @@ public sealed partial class MistakePage(AnswerLog log)
     /// <summary>Whether the day's frame is around it. That's gone once the learner has ended the day.</summary>
     private bool _isInDay;
 
-    [Parameter] public string? Module { get; set; }
+    [Parameter] public string? SubjectSlug { get; set; }
     [Parameter] public string? Name { get; set; }
     /// <summary>The date of the answer, if it was opened on Progress.</summary>
     [SupplyParameterFromQuery] private string? Day { get; set; }
@@ -26,7 +26,7 @@ public sealed partial class MistakePage(AnswerLog log)
 
     private string CloseUrl => Day is null ? "/" : "/progress#scores";
 
-    private string QuestionId => $"{Module}/{Name}";
+    private string QuestionId => $"{SubjectSlug}/{Name}";
 
     /// <inheritdoc/>
     protected override async Task OnInitializedAsync()

@@ -8,7 +8,7 @@ internal sealed class TopicCatalog(QuestionBank bank)
 {
     public ImmutableArray<TopicOutline> All { get; } = [.. bank.Topics.Select(topic => new TopicOutline(bank, topic))];
 
-    public ILookup<Module, TopicOutline> BySubject => field ??= All.ToLookup(outline => outline.Topic.Module);
+    public ILookup<Subject, TopicOutline> BySubject => field ??= All.ToLookup(outline => outline.Topic.Subject);
 
     private Dictionary<string, TopicOutline> BySlug =>
         field ??= All.ToDictionary(outline => outline.Slug, StringComparer.Ordinal);
@@ -16,9 +16,9 @@ internal sealed class TopicCatalog(QuestionBank bank)
     public TopicOutline? Find(string slug) => BySlug.GetValueOrDefault(slug);
 
     /// <summary>Finds the topic that a URL names.</summary>
-    /// <param name="module">What the topic's slug begins with, or its subject's slug, which can differ.</param>
+    /// <param name="subject">What the topic's slug begins with, or its subject's slug, which can differ.</param>
     /// <param name="name">The rest of the topic's slug.</param>
-    public TopicOutline? Find(string module, string name) =>
-        Find($"{module}/{name}")
-        ?? All.FirstOrDefault(outline => outline.Name == name && outline.Topic.Module.Slug == module);
+    public TopicOutline? Find(string subject, string name) =>
+        Find($"{subject}/{name}")
+        ?? All.FirstOrDefault(outline => outline.Name == name && outline.Topic.Subject.Slug == subject);
 }

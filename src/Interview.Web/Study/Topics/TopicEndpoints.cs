@@ -12,11 +12,11 @@ namespace Interview.Web.Study.Topics;
 internal static class TopicEndpoints
 {
     public static void MapTopics(this IEndpointRouteBuilder routes) =>
-        routes.MapPost(TopicUrls.GetContinue("{module}/{name}"), Continue);
+        routes.MapPost(TopicUrls.GetContinue("{subject}/{name}"), Continue);
 
     /// <summary>Stores the step that was just finished, if any, and opens the next one.</summary>
     private static async Task<IResult> Continue(
-        string module,
+        string subject,
         string name,
         [FromForm] string? step,
         VisitorTopics topics,
@@ -26,7 +26,7 @@ internal static class TopicEndpoints
         TimeProvider time,
         HttpContext context)
     {
-        if ((await topics.Paths).GetValueOrDefault($"{module}/{name}") is not { } path)
+        if ((await topics.Paths).GetValueOrDefault($"{subject}/{name}") is not { } path)
         {
             return TypedResults.NotFound();
         }

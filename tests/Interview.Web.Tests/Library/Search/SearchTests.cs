@@ -147,16 +147,16 @@ public sealed class SearchTests
     }
 
     [Fact]
-    public async Task A_module_gives_the_questions_of_its_topics()
+    public async Task A_subject_gives_the_questions_of_its_topics()
     {
-        var asked = Bank.Questions.Count(question => Bank.FindTopic(question.Topic)!.Module.Slug == "resilience");
+        var asked = Bank.Questions.Count(question => Bank.FindTopic(question.Topic)!.Subject.Slug == "resilience");
 
         var page = await _browser.Page("/questions?topic=resilience&status=new");
 
         var topics = page.QuerySelectorAll(".question-row div + .count").Select(cell => cell.TextContent.Trim());
-        var inModule = Bank.Questions.Select(question => Bank.FindTopic(question.Topic)!)
-            .Where(topic => topic.Module.Slug == "resilience");
-        Assert.Equal(20, topics.Count(title => inModule.Any(topic => topic.Title == title)));
+        var inSubject = Bank.Questions.Select(question => Bank.FindTopic(question.Topic)!)
+            .Where(topic => topic.Subject.Slug == "resilience");
+        Assert.Equal(20, topics.Count(title => inSubject.Any(topic => topic.Title == title)));
         Assert.StartsWith($"{asked} questions on ", page.QuerySelector("h1")!.TextContent, StringComparison.Ordinal);
     }
 

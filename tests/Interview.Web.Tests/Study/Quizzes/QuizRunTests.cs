@@ -200,7 +200,7 @@ public sealed class QuizRunTests(SmallApp app) : IClassFixture<SmallApp>
             asksConfidence: false,
             new ChosenQuestion(
                 app.Services.GetRequiredService<QuestionBank>().Find(question)!,
-                new Module("replication", "Replication"),
+                new Subject("replication", "Replication"),
                 "Because."),
             Cancel);
         return (user, session);

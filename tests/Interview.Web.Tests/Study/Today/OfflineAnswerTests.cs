@@ -138,7 +138,7 @@ public sealed class OfflineAnswerTests(AppWithClock app) : PlanTest(app)
     {
         var practice = App.Services.GetRequiredService<PracticeSessions>();
         var sessions = App.Services.GetRequiredService<QuizSessions>();
-        var chosen = new ChosenQuestion(question, Bank.FindTopic(question.Topic)!.Module, "");
+        var chosen = new ChosenQuestion(question, Bank.FindTopic(question.Topic)!.Subject, "");
         var session = await practice.Start(user, new(Wish.Best, 1, [], []), asksConfidence: true, chosen, Cancel);
         var item = (await sessions.Find(user, session, Cancel))!.Items[0];
         var tries = 0;

@@ -11,7 +11,7 @@ internal sealed partial class PlanTally
         var solid = ListSolid();
         var practice = await browser.Page("/practice");
         Assert.Equal(scores.Mistakes.Count, ReadNumber(practice, ".lead a[href$='status=missed']"));
-        foreach (var subject in bank.Topics.GroupBy(topic => topic.Module.Slug, topic => topic.Slug))
+        foreach (var subject in bank.Topics.GroupBy(topic => topic.Subject.Slug, topic => topic.Slug))
         {
             await CheckSubject(subject.Key, [.. subject], practice);
         }
@@ -82,7 +82,7 @@ internal sealed partial class PlanTally
             Assert.Contains($"Answer {firstTwo.Count(answer => answer.IsCorrect)} of 2 correct", done);
         }
 
-        var subject = await browser.Page($"/guides/{bank.FindTopic(topic)!.Module.Slug}");
+        var subject = await browser.Page($"/guides/{bank.FindTopic(topic)!.Subject.Slug}");
         var marks = subject.QuerySelector($".topic-row:has([href='/guides/{topic}']) .step-marks")!;
         Assert.Equal($"{done.Count} of {steps.Length} steps done", marks.GetAttribute("aria-label"));
     }

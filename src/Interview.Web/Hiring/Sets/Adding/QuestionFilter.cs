@@ -21,7 +21,7 @@ internal sealed class QuestionFilter(QuestionBank bank)
             .Select(visibility => new SelectOption($"{visibility}", SetQuestionLabels.GetVisibility(visibility))),
     ];
 
-    /// <summary>The slug of a topic or a module.</summary>
+    /// <summary>The slug of a topic or a subject.</summary>
     public string Topic { get; set; } = "";
 
     public string Level { get; set; } = "";
@@ -64,7 +64,7 @@ internal sealed class QuestionFilter(QuestionBank bank)
         }
 
         var topic = bank.FindTopic(question.Topic);
-        return topic is not null && (Topic == topic.Slug || Topic == topic.Module.Slug);
+        return topic is not null && (Topic == topic.Slug || Topic == topic.Subject.Slug);
     }
 
     private bool MatchesLevel(Question question) => Level.Length == 0 || Level == $"{question.Level}";

@@ -26,8 +26,8 @@ internal sealed partial record SetMarkdown(Guid? Id, string Title, SetDefinition
 
     /// <summary>Explains where to put a new question's file.</summary>
     public const string NewQuestionHint =
-        $"Put your own question in the folder {QuestionsFolder}{OwnQuestions.Module}, and link to it like this: "
-        + $"“- [Title]({QuestionsFolder}{OwnQuestions.Module}/name{FileExtension})”.";
+        $"Put your own question in the folder {QuestionsFolder}{OwnQuestions.SubjectSlug}, and link to it like this: "
+        + $"“- [Title]({QuestionsFolder}{OwnQuestions.SubjectSlug}/name{FileExtension})”.";
 
     /// <summary>The path of a question's file: the same as in the bank.</summary>
     public static string GetPath(string question) => $"{QuestionsFolder}{question}{FileExtension}";

@@ -59,7 +59,7 @@ internal sealed class SetRowBuilder(QuestionBank bank, Team team, IReadOnlyList<
             Question = question,
             Title = question.Title,
             Detail = SetQuestionLabels.GetKind(question),
-            Topic = question.TeamTopic ?? bank.FindTopic(question.Topic)?.Module.Title ?? question.Topic,
+            Topic = question.TeamTopic ?? bank.FindTopic(question.Topic)?.Subject.Title ?? question.Topic,
             IsPublic = SnapshotItem.IsAnswerPublic(question),
             Points = row.Part.Points ?? question.Points ?? row.Points,
             Minutes = row.Part.Minutes ?? RowDefaults.EstimateMinutes(question),

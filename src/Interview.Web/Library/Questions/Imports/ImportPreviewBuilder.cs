@@ -74,7 +74,7 @@ internal sealed class ImportPreviewBuilder(OwnQuestions parser, ImportFile file,
         var hash = ComputeHash(question) + (imported.Fixable is { LacksKey: true } ? "-unkeyed" : "");
         var row = new ImportRow(question, hash)
         {
-            IdInFile = $"{OwnQuestions.Module}/{imported.Name}",
+            IdInFile = $"{OwnQuestions.SubjectSlug}/{imported.Name}",
             Line = imported.Line,
             Doubts = imported.Doubts,
             Fixable = imported.Fixable,

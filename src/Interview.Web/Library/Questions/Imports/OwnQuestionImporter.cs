@@ -114,7 +114,7 @@ internal sealed class OwnQuestionImporter(
     private ImportPreview Read(ImportFile file, ExistingQuestions existing, CancellationToken cancel)
     {
         var countLimit = new CountLimit(cancel);
-        var reader = new ImportReader(OwnQuestions.Module, Defaults, countLimit)
+        var reader = new ImportReader(OwnQuestions.SubjectSlug, Defaults, countLimit)
         {
             SheetOptions = file.SheetOptions,
             IsForPreview = true,

@@ -27,7 +27,7 @@ public sealed partial class EditPage
     /// <inheritdoc/>
     protected override async Task OnInitializedAsync()
     {
-        _question = await Own.Find(Context.User.GetVisitorId(), $"{OwnQuestions.Module}/{Slug}");
+        _question = await Own.Find(Context.User.GetVisitorId(), $"{OwnQuestions.SubjectSlug}/{Slug}");
         if (_question is not null)
         {
             _text = EditableQuestion.Of(_question);

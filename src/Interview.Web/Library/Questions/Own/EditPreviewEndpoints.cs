@@ -19,7 +19,7 @@ internal static class EditPreviewEndpoints
         OwnQuestions own,
         HttpContext context)
     {
-        var question = await own.Find(context.User.GetVisitorId(), $"{OwnQuestions.Module}/{slug}");
+        var question = await own.Find(context.User.GetVisitorId(), $"{OwnQuestions.SubjectSlug}/{slug}");
         if (question is null)
         {
             return TypedResults.NotFound();

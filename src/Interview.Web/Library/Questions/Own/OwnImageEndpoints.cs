@@ -9,7 +9,7 @@ namespace Interview.Web.Library.Questions.Own;
 internal static class OwnImageEndpoints
 {
     /// <summary>The location of questions' images once the questions are saved.</summary>
-    public const string UrlPrefix = $"/pictures/{OwnQuestions.Module}/";
+    public const string UrlPrefix = $"/pictures/{OwnQuestions.SubjectSlug}/";
 
     public static void MapOwnImages(this IEndpointRouteBuilder routes)
     {

@@ -88,9 +88,9 @@ internal sealed class PageAssertions(HttpClient browser, QuestionBank bank, Lear
 
     private async Task CheckSubject()
     {
-        var module = bank.FindTopic(GetTopic(model.Missed.LastOrDefault(bank.Questions[0].Id)))!.Module;
-        var page = await browser.Page($"/guides/{module.Slug}");
-        foreach (var topic in bank.Topics.Where(topic => topic.Module == module).Select(topic => topic.Slug))
+        var subject = bank.FindTopic(GetTopic(model.Missed.LastOrDefault(bank.Questions[0].Id)))!.Subject;
+        var page = await browser.Page($"/guides/{subject.Slug}");
+        foreach (var topic in bank.Topics.Where(topic => topic.Subject == subject).Select(topic => topic.Slug))
         {
             var row = page.QuerySelector($".topic-row:has([href='/guides/{topic}'])")!;
             Assert.Equal(model.HasRead(topic), row.QuerySelector(".step-marks i")!.HasAttribute("data-on"));

@@ -34,10 +34,10 @@ internal sealed class RandomLearner(App app, HttpClient browser, Guid user, Rand
             url = await Submit(url, "#next-step");
         }
 
-        while (url.Split('/') is [_, "guides", var module, var name, var step])
+        while (url.Split('/') is [_, "guides", var subject, var name, var step])
         {
             url = await Submit(url, "#next-step");
-            model.Finish($"{module}/{name}", Enum.Parse<StepKind>(step, ignoreCase: true));
+            model.Finish($"{subject}/{name}", Enum.Parse<StepKind>(step, ignoreCase: true));
         }
 
         if (url.Split('?')[0].Split('/', 3) is [_, "questions", var id])

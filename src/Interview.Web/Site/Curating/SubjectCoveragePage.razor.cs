@@ -6,15 +6,16 @@ using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Site.Curating;
 
-/// <summary>The curator's page that lists and filters a module's questions.</summary>
-public sealed partial class ModulePage(QuestionBank bank, SeenQuestions seenQuestions, NavigationManager navigation)
+/// <summary>The curator's page that lists and filters a subject's questions.</summary>
+public sealed partial class SubjectCoveragePage(
+    QuestionBank bank, SeenQuestions seenQuestions, NavigationManager navigation)
 {
     private CoverageQuery _query = null!;
-    private ModuleCoverage? _module;
+    private SubjectCoverage? _subject;
     private ImmutableHashSet<string> _unaskedIds = [];
     private ImmutableArray<Question> _shown = [];
 
-    /// <summary>The module's slug.</summary>
+    /// <summary>The subject's slug.</summary>
     [Parameter]
     public string Slug { get; set; } = "";
 
@@ -25,18 +26,18 @@ public sealed partial class ModulePage(QuestionBank bank, SeenQuestions seenQues
     ];
 
     private IEnumerable<Misconception> RareMisconceptions =>
-        bank.Misconceptions.Where(misconception => misconception.Module == Slug && misconception.QuestionCount == 1);
+        bank.Misconceptions.Where(misconception => misconception.Subject == Slug && misconception.QuestionCount == 1);
 
     /// <inheritdoc/>
     protected override async Task OnInitializedAsync()
     {
         _query = CoverageQuery.Parse(navigation.GetQueryValue);
-        _module = Coverage.Of(bank).FirstOrDefault(module => module.Module.Slug == Slug);
-        if (_module is not null)
+        _subject = Coverage.Of(bank).FirstOrDefault(subject => subject.Subject.Slug == Slug);
+        if (_subject is not null)
         {
-            var unseen = await seenQuestions.ListUnseen(_module.Questions);
+            var unseen = await seenQuestions.ListUnseen(_subject.Questions);
             _unaskedIds = [.. unseen.Select(question => question.Id)];
-            _shown = [.. _module.Questions.Where(IsShown)];
+            _shown = [.. _subject.Questions.Where(IsShown)];
         }
     }
 
@@ -51,7 +52,7 @@ public sealed partial class ModulePage(QuestionBank bank, SeenQuestions seenQues
 
     private bool IsShown(Question question) => IsInView(_query.View, question);
 
-    private int Count(CoverageView view) => _module!.Questions.Count(question => IsInView(view, question));
+    private int Count(CoverageView view) => _subject!.Questions.Count(question => IsInView(view, question));
 
     private int CountShown(TopicCoverage topic) => topic.Questions.Count(IsShown);
 

@@ -5,18 +5,18 @@ using Interview.Questions.Reading;
 
 namespace Interview.Cli;
 
-/// <summary>A module's question folder. A write saves either all of its files or none.</summary>
-internal sealed class ModuleFolder(string path)
+/// <summary>A subject's question folder. A write saves either all of its files or none.</summary>
+internal sealed class SubjectFolder(string path)
 {
     private readonly string _path = Path.GetFullPath(path);
 
-    /// <summary>The module's slug.</summary>
-    public string Module => Path.GetFileName(Path.TrimEndingDirectorySeparator(_path));
+    /// <summary>The subject's slug.</summary>
+    public string SubjectSlug => Path.GetFileName(Path.TrimEndingDirectorySeparator(_path));
 
     private string Content => Path.GetFullPath(Path.Combine(_path, "..", ".."));
 
     /// <summary>Returns a question file's path, relative to the content folder.</summary>
-    public static string GetPath(string module, ImportedFile file) => $"questions/{module}/{file.Name}.md";
+    public static string GetPath(string subject, ImportedFile file) => $"questions/{subject}/{file.Name}.md";
 
     /// <summary>Reads the text of the existing questions, keyed by file name.</summary>
     public Dictionary<string, string> ReadQuestions()
@@ -32,7 +32,7 @@ internal sealed class ModuleFolder(string path)
 
     /// <summary>Verifies that the files can be written.</summary>
     /// <exception cref="IOException">
-    /// The folder isn't a module folder, or a file exists and must not be replaced.
+    /// The folder isn't a subject folder, or a file exists and must not be replaced.
     /// </exception>
     public void Check(ImmutableArray<ImportedFile> files, bool mayReplace)
     {
@@ -45,7 +45,7 @@ internal sealed class ModuleFolder(string path)
         if (!mayReplace && files.FirstOrDefault(file => File.Exists(GetTarget(GetName(file)))) is { } existing)
         {
             throw new IOException(
-                $"{GetPath(Module, existing)} already exists. Replace it with --replace. Nothing was written.");
+                $"{GetPath(SubjectSlug, existing)} already exists. Replace it with --replace. Nothing was written.");
         }
     }
 
@@ -79,7 +79,7 @@ internal sealed class ModuleFolder(string path)
     /// <summary>Returns the lint errors in the given files.</summary>
     public IEnumerable<Fault> Lint(ImmutableArray<ImportedFile> files)
     {
-        var paths = files.Select(file => GetPath(Module, file)).ToHashSet(StringComparer.Ordinal);
+        var paths = files.Select(file => GetPath(SubjectSlug, file)).ToHashSet(StringComparer.Ordinal);
         return QuestionBank.Load(Content).Faults.Where(fault => paths.Contains(fault.File));
     }
 
