@@ -17,7 +17,7 @@ internal sealed class ExportedAnswer
     public required Guid? SessionId { get; init; }
 
     [JsonPropertyName("place")]
-    public required int? Place { get; init; }
+    public required int? Index { get; init; }
 
     public required string QuestionId { get; init; }
 
@@ -51,7 +51,7 @@ internal sealed class ExportedAnswer
         Id = row.Id,
         UserId = row.UserId,
         SessionId = row.SessionId,
-        Place = row.Place,
+        Index = row.Index,
         QuestionId = row.QuestionId,
         ContentHash = row.ContentHash,
         Seed = row.Seed,

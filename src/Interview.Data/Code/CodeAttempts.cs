@@ -108,7 +108,7 @@ public sealed class CodeAttempts(
             Id = Guid.CreateVersion7(now),
             UserId = user,
             SessionId = null,
-            Place = null,
+            Index = null,
             QuestionId = exercise.Id,
             ContentHash = exercise.ContentHash,
             Seed = 0,

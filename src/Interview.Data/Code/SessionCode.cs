@@ -69,10 +69,10 @@ public sealed partial class SessionCode(
     {
         await db.LockSession(judged.SessionId!.Value);
         var unchangedAnswers = QueryPending(db, judged.SessionId.Value)
-            .Where(row => row.Place == judged.Place && row.Response == judged.Response);
+            .Where(row => row.Index == judged.Index && row.Response == judged.Response);
         var rows = await unchangedAnswers.ToListAsync();
         await unchangedAnswers.ExecuteDeleteAsync();
-        var item = db.SessionItems.Where(row => row.SessionId == judged.SessionId && row.Place == judged.Place);
+        var item = db.SessionItems.Where(row => row.SessionId == judged.SessionId && row.Index == judged.Index);
         string? passingCode = null;
         if (verdict != Verdict.Holds)
         {

@@ -187,7 +187,7 @@ public sealed class AnswerLog(
                 .ToListAsync(cancel);
         }
 
-        return rows.ToLookup(row => (row.SessionId!.Value, row.Place!.Value), row => row.Verdict!);
+        return rows.ToLookup(row => (row.SessionId!.Value, row.Index!.Value), row => row.Verdict!);
     }
 
     /// <summary>

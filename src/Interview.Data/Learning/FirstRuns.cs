@@ -28,7 +28,7 @@ public sealed class FirstRuns(IDbContextFactory<InterviewDb> contexts, TimeProvi
                 session.UserId,
                 item.QuestionId,
                 Score = db.QueryLatestAttempts()
-                    .Where(attempt => attempt.SessionId == item.SessionId && attempt.Place == item.Place)
+                    .Where(attempt => attempt.SessionId == item.SessionId && attempt.Index == item.Index)
                     .Select(attempt => attempt.Score)
                     .FirstOrDefault(),
             }).ToListAsync(cancel);

@@ -18,7 +18,7 @@ internal sealed record AttemptRow
 
     /// <summary>The item's index in the session, or null for a single question.</summary>
     [Column("place")]
-    public required int? Place { get; init; }
+    public required int? Index { get; init; }
 
     public required string QuestionId { get; init; }
 

@@ -281,7 +281,7 @@ public abstract class InterviewDb(DbContextOptions options) : DbContext(options)
 
     private static void ConfigureKeys(EntityTypeBuilder<SessionItemRow> items)
     {
-        items.HasKey(item => new { item.SessionId, item.Place });
+        items.HasKey(item => new { item.SessionId, item.Index });
         items.HasOne<SessionRow>().WithMany().HasForeignKey(item => item.SessionId).OnDelete(DeleteBehavior.Restrict);
         items.HasOne<ContentRow>().WithMany().HasForeignKey(item => item.ContentHash).OnDelete(DeleteBehavior.Restrict);
     }
@@ -292,11 +292,11 @@ public abstract class InterviewDb(DbContextOptions options) : DbContext(options)
             .OnDelete(DeleteBehavior.Restrict);
         attempts.HasOne<ContentRow>().WithMany().HasForeignKey(attempt => attempt.ContentHash)
             .OnDelete(DeleteBehavior.Restrict);
-        attempts.HasOne<SessionItemRow>().WithMany().HasForeignKey(attempt => new { attempt.SessionId, attempt.Place })
+        attempts.HasOne<SessionItemRow>().WithMany().HasForeignKey(attempt => new { attempt.SessionId, attempt.Index })
             .OnDelete(DeleteBehavior.Restrict);
 
         // A last line of defense against two tabs submitting the same try.
-        attempts.HasIndex(attempt => new { attempt.SessionId, attempt.Place, attempt.Try }).IsUnique();
+        attempts.HasIndex(attempt => new { attempt.SessionId, attempt.Index, attempt.Try }).IsUnique();
 
         attempts.HasIndex(attempt => new { attempt.UserId, attempt.SessionId, attempt.QuestionId })
             .HasFilter("verdict IS NOT NULL");
@@ -307,7 +307,7 @@ public abstract class InterviewDb(DbContextOptions options) : DbContext(options)
             attempt.UserId,
             attempt.At,
             attempt.SessionId,
-            attempt.Place,
+            attempt.Index,
             attempt.Try,
             attempt.QuestionId,
             attempt.Score,

@@ -27,7 +27,7 @@ internal sealed class LiveInterviewRow
 
     /// <summary>The position of the question on the candidate's screen, if any.</summary>
     [Column("shown_place")]
-    public int? ShownPlace { get; init; }
+    public int? ShownIndex { get; init; }
 
     public DateTimeOffset? ShownAt { get; init; }
 

@@ -9,7 +9,7 @@ internal sealed class SessionItemRow
 
     /// <summary>The item's index in the session, from 0.</summary>
     [Column("place")]
-    public required int Place { get; init; }
+    public required int Index { get; init; }
 
     public required string Section { get; init; }
 

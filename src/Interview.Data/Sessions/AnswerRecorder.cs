@@ -52,7 +52,7 @@ internal sealed class AnswerRecorder(
             Id = Guid.CreateVersion7(now),
             UserId = submission.User,
             SessionId = submission.Session,
-            Place = submission.Index,
+            Index = submission.Index,
             QuestionId = item.QuestionId,
             ContentHash = item.ContentHash,
             Seed = item.Seed,

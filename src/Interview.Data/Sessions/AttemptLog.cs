@@ -16,7 +16,7 @@ internal static class AttemptLog
                 (id, user_id, session_id, place, question_id, content_hash, seed, try, response, score, certainty, at,
                  hints, took_ms, moves_schedule, verdict)
             VALUES
-                ({attempt.Id}, {attempt.UserId}, {attempt.SessionId}, {attempt.Place}, {attempt.QuestionId},
+                ({attempt.Id}, {attempt.UserId}, {attempt.SessionId}, {attempt.Index}, {attempt.QuestionId},
                  {attempt.ContentHash}, {attempt.Seed}, {attempt.Try}, {attempt.Response}, {attempt.Score},
                  {(int?)attempt.Confidence}, {db.ToColumnValue(attempt.At)},
                  {attempt.Hints}, {attempt.TookMs}, {attempt.MovesSchedule}, {attempt.Verdict})

@@ -11,12 +11,12 @@ internal sealed class ItemQueries
         (InterviewDb db, Guid user, Guid session, int index) => (
             from row in db.Sessions
             from item in db.SessionItems
-            where row.Id == session && row.UserId == user && item.SessionId == session && item.Place == index
+            where row.Id == session && row.UserId == user && item.SessionId == session && item.Index == index
             select new AskedItem(row, item)).FirstOrDefault());
 
     public Func<InterviewDb, Guid, int, Task<AttemptRow?>> FindLastAttempt { get; } = EF.CompileAsyncQuery(
         (InterviewDb db, Guid session, int index) => db.Attempts
-            .Where(attempt => attempt.SessionId == session && attempt.Place == index)
+            .Where(attempt => attempt.SessionId == session && attempt.Index == index)
             .OrderByDescending(attempt => attempt.Try)
             .FirstOrDefault());
 

@@ -56,7 +56,7 @@ public sealed class PracticeCards(ITransactionRunner transactions, TimeProvider 
             Id = offline?.Id ?? Guid.CreateVersion7(now),
             UserId = user,
             SessionId = null,
-            Place = null,
+            Index = null,
             QuestionId = question.Id,
             ContentHash = question.ContentHash,
             Seed = unchecked((long)question.Seed),

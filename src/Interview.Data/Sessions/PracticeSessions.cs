@@ -79,7 +79,7 @@ public sealed class PracticeSessions(
                 return await db.ExplainRefusal(user, session.Id, time.GetNow());
             }
 
-            if (await db.SessionItems.AnyAsync(item => item.SessionId == session.Id && item.Place == index))
+            if (await db.SessionItems.AnyAsync(item => item.SessionId == session.Id && item.Index == index))
             {
                 return SessionOutcome.AlreadyAsked;
             }
@@ -138,7 +138,7 @@ public sealed class PracticeSessions(
         var hourAgo = time.GetNow().AddHours(-1);
         await using var db = await contexts.CreateDbContextAsync(cancel);
         var unansweredItems = db.SessionItems.Where(
-            item => !db.Attempts.Any(attempt => attempt.SessionId == item.SessionId && attempt.Place == item.Place));
+            item => !db.Attempts.Any(attempt => attempt.SessionId == item.SessionId && attempt.Index == item.Index));
         return await db.Sessions
             .WhereRunning(user, time.GetNow())
             .Where(other => other.Id != session && other.Quiz == Slug && other.StartedAt > hourAgo)
@@ -167,7 +167,7 @@ public sealed class PracticeSessions(
         db.SessionItems.Add(new SessionItemRow
         {
             SessionId = session,
-            Place = index,
+            Index = index,
             Section = chosen.Section.Slug,
             SectionTitle = chosen.Section.Title,
             QuestionId = question.Id,
@@ -199,7 +199,7 @@ public sealed class PracticeSessions(
     private static AttemptRow CreateGiveUpAttempt(SessionRow session, SessionItemRow item, DateTimeOffset now)
     {
         var submission = new Submission(
-            session.UserId, session.Id, item.Place, Try: 1, AttemptRow.GaveUp, Confidence: null);
+            session.UserId, session.Id, item.Index, Try: 1, AttemptRow.GaveUp, Confidence: null);
         return AnswerRecorder.CreateAttempt(submission, session, item, AttemptRow.GaveUp, score: 0, now);
     }
 
@@ -236,7 +236,7 @@ public sealed class PracticeSessions(
     {
         var running = db.Sessions.WhereRunning(user, time.GetNow()).Where(row => row.Mode != QuizMode.Exam);
         return db.SessionItems.Where(item => item.SessionId == session
-            && item.Place == index
+            && item.Index == index
             && !item.IsShown
             && running.Any(row => row.Id == session));
     }

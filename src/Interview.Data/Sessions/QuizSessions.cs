@@ -122,7 +122,7 @@ public sealed class QuizSessions(
         var running = db.Sessions.WhereRunning(user, time.GetNow());
         var updated = await db.SessionItems
             .Where(item => item.SessionId == session
-                && item.Place == index
+                && item.Index == index
                 && running.Any(row => row.Id == session))
             .ExecuteUpdateAsync(items => items.SetProperty(item => item.IsFlagged, flagged));
         if (updated == 1)
@@ -139,7 +139,7 @@ public sealed class QuizSessions(
         await db.LockSession(session);
         var exams = db.Sessions.WhereRunning(user, time.GetNow()).Where(row => row.Mode == QuizMode.Exam);
         var deleted = await db.Attempts
-            .Where(row => row.SessionId == session && row.Place == index && exams.Any(exam => exam.Id == session))
+            .Where(row => row.SessionId == session && row.Index == index && exams.Any(exam => exam.Id == session))
             .ExecuteDeleteAsync();
         db.MarkLearnerChanged(user);
         return deleted > 0;

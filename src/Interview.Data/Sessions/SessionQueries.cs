@@ -36,7 +36,7 @@ internal static class SessionQueries
     /// <summary>Queries each item's last attempt.</summary>
     public static IQueryable<AttemptRow> QueryLatestAttempts(this InterviewDb db) =>
         db.Attempts.Where(attempt => !db.Attempts.Any(later => later.SessionId == attempt.SessionId
-            && later.Place == attempt.Place
+            && later.Index == attempt.Index
             && later.Try > attempt.Try));
 
     /// <summary>Converts an attempt to what the learner sees of it.</summary>

@@ -44,18 +44,18 @@ internal sealed class SessionReader(
     {
         var items = await db.SessionItems
             .Where(item => item.SessionId == row.Id)
-            .OrderBy(item => item.Place)
+            .OrderBy(item => item.Index)
             .ToListAsync(cancel);
         var attempts = await db.Attempts
             .Where(attempt => attempt.SessionId == row.Id && attempt.Response != AttemptRow.GaveUp)
             .OrderBy(attempt => attempt.Try)
             .ToListAsync(cancel);
-        var tries = attempts.ToLookup(attempt => attempt.Place);
+        var tries = attempts.ToLookup(attempt => attempt.Index);
         var questionsByHash = await questions.LoadAll(db, items, cancel);
         return
         [
             .. items.Select(
-                item => ToSessionItem(row.Mode, item, questionsByHash[item.ContentHash], [.. tries[item.Place]])),
+                item => ToSessionItem(row.Mode, item, questionsByHash[item.ContentHash], [.. tries[item.Index]])),
         ];
     }
 
@@ -98,7 +98,7 @@ internal sealed class SessionReader(
         var seed = unchecked((ulong)item.Seed);
         var question = snapshot.Draw(seed);
         return new SessionItem(
-            item.Place,
+            item.Index,
             item.Section,
             item.SectionTitle,
             question,

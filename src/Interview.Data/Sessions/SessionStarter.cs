@@ -51,7 +51,7 @@ internal sealed class SessionStarter(ITransactionRunner transactions, TimeProvid
 
         var items = asked.Select((item, index) => new
         {
-            Place = index,
+            Index = index,
             item.SetRow,
             item.Section,
             item.SectionTitle,
@@ -68,7 +68,7 @@ internal sealed class SessionStarter(ITransactionRunner transactions, TimeProvid
                 session_id, place, section, section_title,
                 question_id, content_hash, seed,
                 is_flagged, is_shown, hints, draft_number, set_row)
-            SELECT {1}, CAST(value ->> 'Place' AS integer), value ->> 'Section', value ->> 'SectionTitle',
+            SELECT {1}, CAST(value ->> 'Index' AS integer), value ->> 'Section', value ->> 'SectionTitle',
                 value ->> 'QuestionId', value ->> 'ContentHash', CAST(value ->> 'Seed' AS bigint),
                 false, false, 0, 0,
                 CAST(value ->> 'SetRow' AS integer)

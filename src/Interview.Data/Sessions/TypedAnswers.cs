@@ -146,7 +146,7 @@ public sealed class TypedAnswers(
         var response = question.Read(text).Response ?? item.PassingCode;
         if (response is not null)
         {
-            var submission = new Submission(session.UserId, session.Id, item.Place, Try: 1, text, last?.Row.Confidence)
+            var submission = new Submission(session.UserId, session.Id, item.Index, Try: 1, text, last?.Row.Confidence)
             {
                 Took = last?.Took,
             };
@@ -158,7 +158,7 @@ public sealed class TypedAnswers(
     /// <summary>Deletes an item's attempts, because a row for every pause in typing would be useless.</summary>
     private static async Task<PreviousAttempt?> DeleteAttempts(InterviewDb db, SessionItemRow item)
     {
-        var rows = db.Attempts.Where(row => row.SessionId == item.SessionId && row.Place == item.Place);
+        var rows = db.Attempts.Where(row => row.SessionId == item.SessionId && row.Index == item.Index);
         var tries = await rows.OrderBy(row => row.Try).ToListAsync();
         if (tries.Count == 0)
         {
@@ -191,7 +191,7 @@ public sealed class TypedAnswers(
         var number = isSameText ? item.DraftNumber : item.DraftNumber + 1;
         var lateSeconds = isInTime ? null : (int?)(now - session.EndedAt(now))!.Value.TotalSeconds;
         db.MarkLearnerChanged(session.UserId);
-        await db.SessionItems.Where(row => row.SessionId == session.Id && row.Place == item.Place)
+        await db.SessionItems.Where(row => row.SessionId == session.Id && row.Index == item.Index)
             .ExecuteUpdateAsync(rows => rows
                 .SetProperty(row => row.Draft, draft.Text)
                 .SetProperty(row => row.DraftNumber, number)
@@ -199,7 +199,7 @@ public sealed class TypedAnswers(
         if (session.Mode == QuizMode.Exam && isInTime)
         {
             await SaveAnswer(db, session, item, question, submission(question, draft.Text), now);
-            await GradeStore.Discard(db, session.Id, item.Place);
+            await GradeStore.Discard(db, session.Id, item.Index);
             await AttemptCompletion.RepeatIfEnded(db, session, now);
         }
 
@@ -213,7 +213,7 @@ public sealed class TypedAnswers(
             sessionRow.Id == session && (sessionRow.UserId == user
                 || db.Candidates.Any(candidate => candidate.SessionId == session && candidate.BrowserId == user)));
         var item = await db.SessionItems.SingleOrDefaultAsync(
-            itemRow => itemRow.SessionId == session && itemRow.Place == index);
+            itemRow => itemRow.SessionId == session && itemRow.Index == index);
         if (row is null || item is null)
         {
             return null;

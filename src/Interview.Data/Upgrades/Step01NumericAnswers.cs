@@ -141,7 +141,7 @@ internal sealed class Step01NumericAnswers(QuestionSnapshots snapshots) : IUpgra
         }
 
         var last = await db.Attempts
-            .Where(attempt => attempt.SessionId == corrected.SessionId && attempt.Place == corrected.Place)
+            .Where(attempt => attempt.SessionId == corrected.SessionId && attempt.Index == corrected.Index)
             .OrderByDescending(attempt => attempt.Try)
             .FirstAsync(cancel);
         if (last.Score < corrected.Score)

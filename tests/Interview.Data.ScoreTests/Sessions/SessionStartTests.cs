@@ -48,7 +48,7 @@ public abstract class SessionStartTests(Database database)
 
         await using var stored = database.Context();
         var item = await stored.SessionItems
-            .SingleAsync(row => row.SessionId == session.Id && row.Place == 1, Learner.Cancel);
+            .SingleAsync(row => row.SessionId == session.Id && row.Index == 1, Learner.Cancel);
         var content = await stored.Contents.SingleAsync(row => row.Hash == item.ContentHash, Learner.Cancel);
         Assert.Equal(("01", Text, seed, question.Source), (item.Section, item.SectionTitle, item.Seed, content.Source));
     }

@@ -30,7 +30,7 @@ public abstract class KillTests
             var stored = await db.Attempts.ToListAsync(cancel);
             var there = stored
                 .Select(attempt => string.Create(
-                    CultureInfo.InvariantCulture, $"{attempt.SessionId} {attempt.Place} {attempt.Try}"))
+                    CultureInfo.InvariantCulture, $"{attempt.SessionId} {attempt.Index} {attempt.Try}"))
                 .ToHashSet(StringComparer.Ordinal);
 
             Assert.Subset(there, acknowledged.ToHashSet(StringComparer.Ordinal));

@@ -25,7 +25,7 @@ public sealed class PlaceTests(App app)
 
         // With a fair shuffle of 25 questions, the odds that one of four positions exceeds 60% are under 1 in 10,000.
         Assert.InRange(indexes.Count, 25, int.MaxValue);
-        Assert.All(indexes.CountBy(index => index), place => Assert.InRange(place.Value, 1, indexes.Count * 0.6));
+        Assert.All(indexes.CountBy(index => index), position => Assert.InRange(position.Value, 1, indexes.Count * 0.6));
     }
 
     private static string Words(string text) =>

@@ -168,7 +168,7 @@ public sealed class CandidateData(
         db.SessionItems.AddRange(items.Select(item => new SessionItemRow
         {
             SessionId = session.Id,
-            Place = item.Place,
+            Index = item.Index,
             Section = item.Section,
             SectionTitle = item.SectionTitle,
             QuestionId = item.QuestionId,
@@ -177,7 +177,7 @@ public sealed class CandidateData(
             SetRow = item.SetRow,
         }));
         await db.SaveChangesAsync();
-        foreach (var (item, itemRow) in attempt.Items.Zip(items.OrderBy(item => item.Place)))
+        foreach (var (item, itemRow) in attempt.Items.Zip(items.OrderBy(item => item.Index)))
         {
             await AttemptLog.Add(db, CreateAttemptRow(session, itemRow, item));
         }
@@ -199,7 +199,7 @@ public sealed class CandidateData(
             Id = Guid.NewGuid(),
             UserId = session.UserId,
             SessionId = session.Id,
-            Place = itemRow.Place,
+            Index = itemRow.Index,
             QuestionId = itemRow.QuestionId,
             ContentHash = itemRow.ContentHash,
             Seed = itemRow.Seed,

@@ -59,7 +59,7 @@ public sealed class CandidateQuestionSelector(QuestionSnapshots questions)
             .Where(session => session.Quiz == quiz && session.FinishedAt != null)
             .Join(db.Attempts, session => (Guid?)session.Id, attempt => attempt.SessionId, (_, attempt) => attempt)
             .Where(attempt => hashes.Contains(attempt.ContentHash) && !db.Attempts.Any(later =>
-                later.SessionId == attempt.SessionId && later.Place == attempt.Place && later.Try > attempt.Try));
+                later.SessionId == attempt.SessionId && later.Index == attempt.Index && later.Try > attempt.Try));
         var stats = await lastTries
             .GroupBy(attempt => attempt.ContentHash)
             .Select(group => new { group.Key, Count = group.Count(), Share = group.Average(attempt => attempt.Score) })

@@ -173,10 +173,10 @@ public sealed class GradedAttempts(QuestionSnapshots questions, QuestionRevision
         var answers =
             from item in items
             from attempt in db.Attempts
-                .Where(attempt => attempt.SessionId == item.SessionId && attempt.Place == item.Place).DefaultIfEmpty()
+                .Where(attempt => attempt.SessionId == item.SessionId && attempt.Index == item.Index).DefaultIfEmpty()
             select new SavedAnswer(
                 item.SessionId,
-                item.Place,
+                item.Index,
                 item.Section,
                 item.SectionTitle,
                 item.SetRow,

@@ -82,7 +82,7 @@ public sealed class BlindGrading(
                 return TeamOutcome.GradeNotNeeded;
             }
 
-            var answer = ListGradable(graded, user).FirstOrDefault(item => item.Index == grade.Place);
+            var answer = ListGradable(graded, user).FirstOrDefault(item => item.Index == grade.Index);
             if (answer is null)
             {
                 return TeamOutcome.GradeNotNeeded;

@@ -19,11 +19,11 @@ internal static class GradeStore
     {
         var candidate = attempt.Candidate!;
         var member = work.User;
-        var answer = attempt.Items.Single(item => item.Index == grade.Place);
+        var answer = attempt.Items.Single(item => item.Index == grade.Index);
         var before = attempt.Items.Select(item => item.FindGradeBy(member)).OfType<RubricGrade>().ToList();
-        var mergedGrades = before.Where(givenGrade => givenGrade.Place != grade.Place)
+        var mergedGrades = before.Where(givenGrade => givenGrade.Index != grade.Index)
             .Append(grade with { IsThird = IsThirdGrade(answer, member) })
-            .OrderBy(givenGrade => givenGrade.Place);
+            .OrderBy(givenGrade => givenGrade.Index);
         var reviewQuery = work.Db.Reviews.Where(row => row.CandidateId == candidate.Id && row.ReviewerId == member);
         var comment = await reviewQuery.Select(row => row.Comment).SingleOrDefaultAsync() ?? "";
         await reviewQuery.ExecuteDeleteAsync();
@@ -56,14 +56,14 @@ internal static class GradeStore
         {
             var reviewQuery = reviews.Where(row => row.ReviewerId == review.ReviewerId);
             var grades = RubricGrade.Deserialize(review.Grades);
-            if (grades is [var only] && only.Place == index && review.Comment.Length == 0)
+            if (grades is [var only] && only.Index == index && review.Comment.Length == 0)
             {
                 // A review without grades would mean that the member chose not to grade.
                 await reviewQuery.ExecuteDeleteAsync();
                 continue;
             }
 
-            var remainingJson = RubricGrade.Serialize(grades.Where(givenGrade => givenGrade.Place != index));
+            var remainingJson = RubricGrade.Serialize(grades.Where(givenGrade => givenGrade.Index != index));
             await reviewQuery.ExecuteUpdateAsync(set => set.SetProperty(row => row.Grades, remainingJson));
         }
     }

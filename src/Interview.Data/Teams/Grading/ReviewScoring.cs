@@ -25,7 +25,7 @@ internal static class ReviewScoring
             .. sitting.Reviews
                 .SelectMany(
                     review => review.Grades, (review, givenGrade) => new ReviewerGrade(review.Reviewer, givenGrade))
-                .Where(grade => grade.Grade.Place == item.Index),
+                .Where(grade => grade.Grade.Index == item.Index),
         ];
         var awardedPoints = grades.Select(grade => (IReadOnlyCollection<int>)grade.Grade.Found).ToList();
         var needed = CountNeededGrades(item, sitting, awardedPoints, hasOneReviewer);

@@ -28,7 +28,7 @@ public sealed class CandidateScreens(
                 await LiveInterviewControls.Query(work, found).ExecuteUpdateAsync(rows => rows
                     .SetProperty(row => row.StartedAt, row => change.RestartsClock ? work.Now : row.StartedAt)
                     .SetProperty(row => row.ShownAt, work.Now)
-                    .SetProperty(row => row.ShownPlace, change.Index)
+                    .SetProperty(row => row.ShownIndex, change.Index)
                     .SetProperty(row => row.ShowsWidget, change.ShowsWidget));
                 return TeamOutcome.Succeeded;
             }), cancel);
@@ -164,7 +164,7 @@ public sealed class CandidateScreens(
         {
             await query.ExecuteUpdateAsync(rows => rows
                 .SetProperty(row => row.EndedAt, (DateTimeOffset?)null)
-                .SetProperty(row => row.ShownPlace, (int?)null)
+                .SetProperty(row => row.ShownIndex, (int?)null)
                 .SetProperty(row => row.ShowsWidget, false)
                 .SetProperty(row => row.ShowsBoard, false));
             await work.WriteAuditEntry(TeamAction.ResumedInterview, interview.CandidateId);
@@ -183,7 +183,7 @@ public sealed class CandidateScreens(
 
         screen = screen with { ShowsBoard = interview.ShowsBoard };
         var items = LiveInterviewItem.Deserialize(interview.Items);
-        var item = interview.ShownPlace is { } index ? items.ElementAtOrDefault(index) : null;
+        var item = interview.ShownIndex is { } index ? items.ElementAtOrDefault(index) : null;
         if (item is null)
         {
             return screen;
@@ -192,7 +192,7 @@ public sealed class CandidateScreens(
         var question = await snapshots.Load(db, item.Id, item.ContentHash, cancel);
         return screen with
         {
-            Index = interview.ShownPlace,
+            Index = interview.ShownIndex,
             Question = question.Draw(item.Seed),
             Scenario = item.RunChange?.Link ?? question.Draw(item.Seed).Scenario,
             ShowsWidget = interview.ShowsWidget,

@@ -22,7 +22,7 @@ public sealed class TestAnswers(GradedAttempts attempts, WrittenAnswers written)
 
         var picked = TestAnswerPicker.Pick((await Load(work, record, cancel))?.Items ?? []);
         var asked = await work.Db.SessionItems.Where(row => row.SessionId == record.SessionId)
-            .ToDictionaryAsync(row => row.Place, cancel);
+            .ToDictionaryAsync(row => row.Index, cancel);
         var items = picked.ConvertAll(answer =>
         {
             var row = asked[answer.Index];

@@ -180,8 +180,8 @@ public sealed class CandidateFiles(
             : (await attempts.Load(db, assessment, session.Id, work.Now, cancel)).SingleOrDefault();
         var saveTimes = (await db.Attempts
             .Where(attemptRow => attemptRow.SessionId != null && attemptRow.SessionId == row.SessionId)
-            .Select(attemptRow => new { attemptRow.Place, attemptRow.At }).ToListAsync(cancel))
-            .ToLookup(entry => entry.Place, entry => (DateTimeOffset?)entry.At);
+            .Select(attemptRow => new { attemptRow.Index, attemptRow.At }).ToListAsync(cancel))
+            .ToLookup(entry => entry.Index, entry => (DateTimeOffset?)entry.At);
         var evidence = await db.Evidence.Where(evidenceRow => evidenceRow.CandidateId == row.Id)
             .OrderBy(evidenceRow => evidenceRow.Id)
             .Select(evidenceRow => new Evidence(evidenceRow.At, evidenceRow.Kind, evidenceRow.Size))

@@ -7,9 +7,9 @@ using Interview.Data.Teams.TeamQuestions;
 namespace Interview.Data.Teams.Reports;
 
 /// <summary>A reviewer's grade for a written answer.</summary>
-/// <param name="Place">The question's zero-based position in the attempt.</param>
+/// <param name="Index">The question's zero-based position in the attempt.</param>
 /// <param name="Found">The zero-based indexes of the rubric points that the answer meets.</param>
-public sealed record RubricGrade([property: JsonPropertyName("Place")] int Place, ImmutableArray<int> Found)
+public sealed record RubricGrade([property: JsonPropertyName("Place")] int Index, ImmutableArray<int> Found)
 {
     /// <summary>The maximum length of a comment, in characters.</summary>
     public const int MaxCommentLength = TeamQuestionStore.MaxCommentLength;

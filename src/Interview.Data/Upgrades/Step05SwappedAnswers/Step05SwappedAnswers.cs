@@ -49,17 +49,18 @@ internal sealed class Step05SwappedAnswers(
         var updates = new List<(Format8Text Entry, Question Text)>();
         var corrections = question.Corrections;
         var previous = original;
-        ImmutableArray<int> storedPlaces = [.. QuestionPart.Extract(original).Select(part => part.Index)];
-        var repairedPlaces = storedPlaces;
+        ImmutableArray<int> storedIndexes = [.. QuestionPart.Extract(original).Select(part => part.Index)];
+        var repairedIndexes = storedIndexes;
         foreach (var (entry, text) in question.Updates)
         {
-            ImmutableArray<int> moves = [.. storedPlaces.Zip(entry.Places).Order().Select(pair => pair.Second)];
+            ImmutableArray<int> moves = [.. storedIndexes.Zip(entry.Places).Order().Select(pair => pair.Second)];
             if (!entry.IsVerified)
             {
                 moves = GuessedPairs.UndoSwaps(previous, text, moves);
             }
 
-            var repaired = entry with { Places = [.. repairedPlaces.Select(place => moves[place])], IsVerified = true };
+            var repaired =
+                entry with { Places = [.. repairedIndexes.Select(index => moves[index])], IsVerified = true };
             if (!entry.IsVerified)
             {
                 corrections = [.. corrections.Select(other => RepairCorrection(other, original, entry, repaired))];
@@ -67,8 +68,8 @@ internal sealed class Step05SwappedAnswers(
 
             updates.Add((repaired, text));
             previous = text;
-            storedPlaces = entry.Places;
-            repairedPlaces = repaired.Places;
+            storedIndexes = entry.Places;
+            repairedIndexes = repaired.Places;
         }
 
         return question with { Updates = [.. updates], Corrections = corrections };

@@ -43,7 +43,7 @@ public abstract class ManyStartsTests(Database database)
             .ToListAsync(Learner.Cancel);
         Assert.All(sessions, session => Assert.Equal(
             Enumerable.Range(0, Questions),
-            items.Where(item => item.SessionId == session).Select(item => item.Place).Order()));
+            items.Where(item => item.SessionId == session).Select(item => item.Index).Order()));
     }
 
     private async Task<(Guid Assessment, IReadOnlyList<CandidateLink> Links)> Invite()
