@@ -246,7 +246,7 @@ public static class DataServices
         services.AddSingleton<SignIns>();
         services.AddSingleton<UsedCodes>();
         services.AddSingleton<LearnerData>();
-        services.AddSingleton<UserDirectory>().AddSingleton<UserActs>().AddSingleton<AccountMerges>();
+        services.AddSingleton<UserDirectory>().AddSingleton<UserActions>().AddSingleton<AccountMerges>();
 
         // Identity loads, modifies, and saves entities within a request, so its context needs change tracking.
         services.AddScoped(provider =>

@@ -41,9 +41,9 @@ public sealed class AccountMerges(ITransactionRunner transactions, SignIns signI
             var both = await db.Accounts.Where(row => row.Id == to || row.Id == from).ToDictionaryAsync(row => row.Id);
             await MoveRowsAndDelete(db, both[from], both[to]);
             await CopyMissingData(db, both[from], both[to]);
-            await UserActs.SignOut(db, to);
+            await UserActions.SignOut(db, to);
             var now = time.GetNow();
-            await UserActs.WriteAuditEntry(db, UserAct.Merge, account: to, by: to, now);
+            await UserActions.WriteAuditEntry(db, UserAction.Merge, account: to, by: to, now);
             await MergeLog.AddFormerId(db, to, from, now);
             return AccountOutcome.Succeeded;
         }, cancel);
@@ -58,9 +58,10 @@ public sealed class AccountMerges(ITransactionRunner transactions, SignIns signI
         await db.SignIns.Where(row => row.AccountId == from || row.AccountId == to).ExecuteDeleteAsync();
         await db.Emails.Where(row => row.AccountId == from)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.AccountId, to));
-        await db.UserActs.Where(row => row.Subject == from)
+        await db.UserActions.Where(row => row.Subject == from)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Subject, to));
-        await db.UserActs.Where(row => row.By == from).ExecuteUpdateAsync(rows => rows.SetProperty(row => row.By, to));
+        await db.UserActions.Where(row => row.By == from)
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.By, to));
         await MemberMerge.Move(db, from, to);
         await LearnerMerge.MoveRows(db, from, to);
         await db.Accounts.Where(row => row.Id == from).ExecuteDeleteAsync();
@@ -72,7 +73,7 @@ public sealed class AccountMerges(ITransactionRunner transactions, SignIns signI
     {
         var isOnlyOtherConfirmed = !kept.EmailConfirmed && other.EmailConfirmed;
         var emailOwner = kept.Email is null || isOnlyOtherConfirmed ? other : kept;
-        return UserActs.Update(db, kept.Id, row => row
+        return UserActions.Update(db, kept.Id, row => row
             .SetProperty(account => account.Email, emailOwner.Email)
             .SetProperty(account => account.NormalizedEmail, emailOwner.NormalizedEmail)
             .SetProperty(account => account.EmailConfirmed, emailOwner.EmailConfirmed)

@@ -36,8 +36,8 @@ public sealed class LearnerData(
     public Task Delete(Guid learner, CancellationToken cancel = default) => transactions.Run(async db =>
     {
         var now = time.GetNow();
-        await UserActs.Apply(db, UserAct.Delete, learner, now);
-        await UserActs.WriteAuditEntry(db, UserAct.Delete, account: learner, by: learner, now);
+        await UserActions.Apply(db, UserAction.Delete, learner, now);
+        await UserActions.WriteAuditEntry(db, UserAction.Delete, account: learner, by: learner, now);
         return true;
     }, cancel);
 

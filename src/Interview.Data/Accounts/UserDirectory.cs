@@ -52,14 +52,14 @@ public sealed class UserDirectory(IDbContextFactory<InterviewDb> contexts)
     }
 
     /// <summary>Lists an account's audit entries, newest first. They outlive the account.</summary>
-    public async Task<IReadOnlyList<UserActEntry>> ListAuditEntries(Guid account, CancellationToken cancel = default)
+    public async Task<IReadOnlyList<UserActionEntry>> ListAuditEntries(Guid account, CancellationToken cancel = default)
     {
         await using var db = await contexts.CreateDbContextAsync(cancel);
-        return await db.UserActs.WithoutFormerIds()
+        return await db.UserActions.WithoutFormerIds()
             .Where(row => row.Subject == account)
             .OrderByDescending(row => row.Id)
-            .Select(row => new UserActEntry(
-                row.Act,
+            .Select(row => new UserActionEntry(
+                row.Action,
                 row.At,
                 row.By,
                 db.Accounts.Where(by => by.Id == row.By).Select(by => by.Email).FirstOrDefault()))

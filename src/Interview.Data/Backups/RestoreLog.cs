@@ -11,10 +11,10 @@ internal static class RestoreLog
     private static readonly Guid AllUsers = Guid.Empty;
 
     public static Task Add(InterviewDb db, DateTimeOffset now) =>
-        UserActs.WriteAuditEntry(db, UserAct.SignOut, AllUsers, by: null, now);
+        UserActions.WriteAuditEntry(db, UserAction.SignOut, AllUsers, by: null, now);
 
     public static IQueryable<DateTimeOffset> QueryTimes(InterviewDb db) =>
-        db.UserActs.Where(entry => entry.Subject == AllUsers).Select(entry => entry.At);
+        db.UserActions.Where(entry => entry.Subject == AllUsers).Select(entry => entry.At);
 
     public static Task<DateTimeOffset?> GetLastTime(InterviewDb db, CancellationToken cancel) =>
         QueryTimes(db).MaxAsync(at => (DateTimeOffset?)at, cancel);

@@ -42,8 +42,8 @@ internal static class DeletionLog
     public static Task RemoveItems(InterviewDb db, Guid user)
     {
         // A merge's audit entry holds the merged user's former ID in By.
-        var formerIds = db.UserActs
-            .Where(entry => entry.Subject == user && entry.Act == UserAct.Merge)
+        var formerIds = db.UserActions
+            .Where(entry => entry.Subject == user && entry.Action == UserAction.Merge)
             .Select(entry => entry.By!.Value);
         var ids = db.Users.Where(row => row.Id == user).Select(row => row.Id).Concat(formerIds);
         return db.Deletions.Where(row => ids.Contains(row.Subject) && row.Item != null).ExecuteDeleteAsync();

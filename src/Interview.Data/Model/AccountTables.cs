@@ -47,9 +47,9 @@ internal static class AccountTables
         ConfigureUserActions(model);
     }
 
-    private static void ConfigureUserActions(ModelBuilder model) => model.Entity<UserActRow>(acts =>
+    private static void ConfigureUserActions(ModelBuilder model) => model.Entity<UserActionRow>(entries =>
     {
-        acts.Property(act => act.Act).HasConversion<string>();
-        acts.HasIndex(act => new { act.Subject, act.Id });
+        entries.Property(entry => entry.Action).HasConversion<string>();
+        entries.HasIndex(entry => new { entry.Subject, entry.Id });
     });
 }

@@ -18,7 +18,7 @@ internal sealed class AuditEntryRow
     public required Guid By { get; init; }
 
     [Column("act")]
-    public required TeamAction Act { get; init; }
+    public required TeamAction Action { get; init; }
 
     /// <summary>The ID of the action's target.</summary>
     public required Guid Subject { get; init; }

@@ -44,7 +44,7 @@ public abstract class InterviewDb(DbContextOptions options) : DbContext(options)
 
     internal DbSet<SignInRow> SignIns => Set<SignInRow>();
 
-    internal DbSet<UserActRow> UserActs => Set<UserActRow>();
+    internal DbSet<UserActionRow> UserActions => Set<UserActionRow>();
 
     internal DbSet<TeamRow> Teams => Set<TeamRow>();
 

@@ -53,7 +53,7 @@ internal static class TeamTables
         model.Entity<AuditEntryRow>(entries =>
         {
             entries.HasKey(entry => new { entry.TeamId, entry.Id });
-            entries.Property(entry => entry.Act).HasConversion<string>();
+            entries.Property(entry => entry.Action).HasConversion<string>();
             entries.HasOne<TeamRow>().WithMany().HasForeignKey(entry => entry.TeamId)
                 .OnDelete(DeleteBehavior.Cascade);
         });

@@ -24,7 +24,7 @@ internal sealed partial class DatabaseOrigin(
 
     /// <summary>Determines whether no one has ever saved anything. A deleted user leaves a log entry.</summary>
     public static async Task<bool> IsUnused(InterviewDb db) =>
-        !await db.Users.AnyAsync() && !await db.UserActs.AnyAsync();
+        !await db.Users.AnyAsync() && !await db.UserActions.AnyAsync();
 
     /// <summary>Identifies a database that has just been migrated. If it's new, records and logs that first.</summary>
     public async Task Identify(InterviewDb db, CancellationToken cancel)

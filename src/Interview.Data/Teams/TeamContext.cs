@@ -23,11 +23,11 @@ internal sealed record TeamContext(InterviewDb Db, Guid User, Guid TeamId, TeamR
     /// <param name="detail">
     /// A description of the change. It must not include a person's name, which would outlive their data.
     /// </param>
-    public Task WriteAuditEntry(TeamAction act, Guid subject, string detail = "") =>
-        WriteAuditEntry(act, subject, new AuditDetails { Detail = detail });
+    public Task WriteAuditEntry(TeamAction action, Guid subject, string detail = "") =>
+        WriteAuditEntry(action, subject, new AuditDetails { Detail = detail });
 
     /// <summary>Logs the action, including what changed and why, and saves all pending changes.</summary>
-    public async Task WriteAuditEntry(TeamAction act, Guid subject, AuditDetails details)
+    public async Task WriteAuditEntry(TeamAction action, Guid subject, AuditDetails details)
     {
         if (details.Assessment is null)
         {
@@ -40,19 +40,19 @@ internal sealed record TeamContext(InterviewDb Db, Guid User, Guid TeamId, TeamR
             details = details with { Candidate = number };
         }
 
-        AddAuditEntry(act, subject, details);
+        AddAuditEntry(action, subject, details);
         await Db.SaveChangesAsync();
     }
 
     /// <summary>Adds an entry whose assessment and candidate are already known. The caller saves it.</summary>
-    public void AddAuditEntry(TeamAction act, Guid subject, AuditDetails details) =>
+    public void AddAuditEntry(TeamAction action, Guid subject, AuditDetails details) =>
         Db.AuditEntries.Add(new AuditEntryRow
         {
             TeamId = TeamId,
             Id = CreateEntryId(),
             At = Now,
             By = User,
-            Act = act,
+            Action = action,
             Subject = subject,
             Detail = details.Detail,
             AssessmentId = details.Assessment,

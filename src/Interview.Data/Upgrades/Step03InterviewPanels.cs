@@ -25,7 +25,7 @@ internal sealed class Step03InterviewPanels : IUpgradeStep
     private static async Task Upgrade(InterviewDb db, LiveInterviewRow interview, CancellationToken cancel)
     {
         var creator = await db.AuditEntries
-            .Where(entry => entry.Subject == interview.CandidateId && entry.Act == TeamAction.AddedInterview)
+            .Where(entry => entry.Subject == interview.CandidateId && entry.Action == TeamAction.AddedInterview)
             .Where(entry => entry.At == interview.CreatedAt)
             .Select(entry => entry.By)
             .FirstOrDefaultAsync(cancel);

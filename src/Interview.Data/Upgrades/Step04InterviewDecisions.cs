@@ -55,7 +55,7 @@ internal sealed class Step04InterviewDecisions : IUpgradeStep
     {
         var interviews = await LoadInterviewsByRecord(work);
         var indirectTimes = await work.Db.AuditEntries
-            .Where(entry => entry.TeamId == work.TeamId && IndirectActions.Contains(entry.Act))
+            .Where(entry => entry.TeamId == work.TeamId && IndirectActions.Contains(entry.Action))
             .Select(entry => entry.At)
             .ToHashSetAsync();
         foreach (var stored in decisions.Where(stored => !indirectTimes.Contains(stored.Entry.At)))

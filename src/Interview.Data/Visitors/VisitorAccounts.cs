@@ -20,7 +20,7 @@ public sealed class VisitorAccounts(
         {
             var isRetired = await db.Accounts.AnyAsync(account => account.Id == id)
                 || await db.Deletions.AnyAsync(deletion => deletion.Subject == id)
-                || await db.UserActs.AnyAsync(entry => entry.Subject == id || entry.By == id);
+                || await db.UserActions.AnyAsync(entry => entry.Subject == id || entry.By == id);
             if (isRetired)
             {
                 return await Add(db);

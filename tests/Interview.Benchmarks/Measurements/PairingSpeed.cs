@@ -38,7 +38,8 @@ internal static class PairingSpeed
         foreach (var number in Enumerable.Range(0, People))
         {
             var user =
-                (await services.GetRequiredService<UserActs>().Add($"{number}@example.org", by: null, cancel))!.Value;
+                (await services.GetRequiredService<UserActions>().Add(
+                    $"{number}@example.org", by: null, cancel))!.Value;
             await profiles.Save(user, new("Name", (InterviewLevel)LevelOf(number)) { IsAdult = true }, cancel);
             await profiles.SetAvailability(user, HoursOf(number, now), Zones[number % Zones.Length], cancel);
             await matchmaker.StartSearch(user, cancel: cancel);

@@ -29,7 +29,7 @@ public abstract class AccountMergeTests(Database database)
 
     private AccountMerges Merges => database.Services.GetRequiredService<AccountMerges>();
 
-    private UserActs Acts => database.Services.GetRequiredService<UserActs>();
+    private UserActions Actions => database.Services.GetRequiredService<UserActions>();
 
     [Fact]
     public async Task Every_column_that_can_name_a_person_moves_to_the_kept_account()
@@ -51,9 +51,9 @@ public abstract class AccountMergeTests(Database database)
     public async Task The_kept_account_keeps_its_address_and_password_and_gains_the_rest()
     {
         var (kept, other) = (await TestTeam.Account(database), await TestTeam.Account(database));
-        await Acts.Perform(UserAct.ConfirmEmail, kept, by: null, Cancel);
-        await Acts.Perform(UserAct.ConfirmEmail, other, by: null, Cancel);
-        await Acts.Perform(UserAct.MakeOperator, other, by: null, Cancel);
+        await Actions.Perform(UserAction.ConfirmEmail, kept, by: null, Cancel);
+        await Actions.Perform(UserAction.ConfirmEmail, other, by: null, Cancel);
+        await Actions.Perform(UserAction.MakeOperator, other, by: null, Cancel);
         await database.Change(kept, (accounts, account) => accounts.ResetAuthenticatorKeyAsync(account));
         var key = await TurnOnApp(other);
         var before = await Read(kept);
@@ -71,7 +71,7 @@ public abstract class AccountMergeTests(Database database)
     {
         var (kept, email) = (await TestTeam.Account(database), $"{Guid.NewGuid():n}@example.org");
 
-        await Merge(kept, (await Acts.Add(email, by: null, Cancel))!.Value);
+        await Merge(kept, (await Actions.Add(email, by: null, Cancel))!.Value);
 
         Assert.Equal((email, true), ((await Read(kept)).Email, (await Read(kept)).EmailConfirmed));
     }
@@ -101,7 +101,7 @@ public abstract class AccountMergeTests(Database database)
 
         Assert.Equal(AccountOutcome.SameAccount, await Merges.Merge((kept, here), (kept, here), Cancel));
         Assert.Equal(AccountOutcome.NotSignedIn, await Merges.Merge((kept, here), (other, here), Cancel));
-        await Acts.Perform(UserAct.Block, other, by: null, Cancel);
+        await Actions.Perform(UserAction.Block, other, by: null, Cancel);
         Assert.Equal(AccountOutcome.NotSignedIn, await Merges.Merge((kept, here), (other, there), Cancel));
         Assert.True(await database.Visitors.Exists(other, Cancel));
     }
@@ -141,7 +141,7 @@ public abstract class AccountMergeTests(Database database)
         await database.Drafts.Write(user, "note", new("Ask", 0), Cancel);
         await database.AddShortMock(user, "Two");
         await database.AddTake(user, "Two");
-        await Acts.Perform(UserAct.Export, user, user, Cancel);
+        await Actions.Perform(UserAction.Export, user, user, Cancel);
         await TestTeam.SignsIn(database, user, email: null);
         await TurnOnApp(user);
         await Club.HasMet(database, user);

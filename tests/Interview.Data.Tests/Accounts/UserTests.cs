@@ -14,7 +14,7 @@ public abstract class UserTests(Database database)
 {
     private static CancellationToken Cancel => Learner.Cancel;
 
-    private UserActs Acts => database.Services.GetRequiredService<UserActs>();
+    private UserActions Actions => database.Services.GetRequiredService<UserActions>();
 
     private UserDirectory Users => database.Services.GetRequiredService<UserDirectory>();
 
@@ -37,7 +37,7 @@ public abstract class UserTests(Database database)
         Assert.Equal(["Company"], found[1].Providers);
         Assert.Equal([never, early, late], await Find(search with { IsIdleFirst = true }));
         Assert.Empty(await Find(new UserSearch { Words = "%_\0" }));
-        Assert.Null(await Acts.Add($"N{domain}", by: null, Cancel));
+        Assert.Null(await Actions.Add($"N{domain}", by: null, Cancel));
     }
 
     [Fact]
@@ -45,8 +45,8 @@ public abstract class UserTests(Database database)
     {
         var domain = $"@{Guid.NewGuid():n}.example";
         var (named, made, blocked) = (await Add($"n{domain}"), await Add($"m{domain}"), await Add($"b{domain}"));
-        await Acts.Perform(UserAct.MakeOperator, made, named, Cancel);
-        await Acts.Perform(UserAct.Block, blocked, named, Cancel);
+        await Actions.Perform(UserAction.MakeOperator, made, named, Cancel);
+        await Actions.Perform(UserAction.Block, blocked, named, Cancel);
 
         var operators = await Find(new() { Words = domain, Operators = [$"n{domain}"] });
 
@@ -65,7 +65,7 @@ public abstract class UserTests(Database database)
 
         var stale = await database.Change(user, async (accounts, account) =>
         {
-            await Acts.Perform(UserAct.Block, user, by: null, Cancel);
+            await Actions.Perform(UserAction.Block, user, by: null, Cancel);
             return await accounts.UpdateAsync(account);
         });
 
@@ -73,7 +73,7 @@ public abstract class UserTests(Database database)
         Assert.False(await database.SignIns.IsValid(user, await database.SignIn(user), Cancel));
         Assert.DoesNotContain(await database.Reminders.ListRecipients(Cancel), reminder => reminder.User == user);
         Assert.Null(await database.Calendars.FindOwner((await database.Calendars.FindKey(user, Cancel))!, Cancel));
-        await Acts.Perform(UserAct.Unblock, user, by: null, Cancel);
+        await Actions.Perform(UserAction.Unblock, user, by: null, Cancel);
         Assert.False(await database.SignIns.IsValid(user, before, Cancel));
         Assert.True(await database.SignIns.IsValid(user, await database.SignIn(user), Cancel));
     }
@@ -84,7 +84,7 @@ public abstract class UserTests(Database database)
         var (team, key) = await TeamWithKey();
         var invitation = await database.TeamStore.Invite(team.Owner, team.Id, TeamRole.Owner, Cancel);
 
-        await Acts.Perform(UserAct.Block, team.Owner, by: null, Cancel);
+        await Actions.Perform(UserAction.Block, team.Owner, by: null, Cancel);
 
         Assert.Null(await database.TeamStore.FindOffer(invitation!, Cancel));
         Assert.Null(await database.Keys.Find(key, Cancel));
@@ -97,24 +97,24 @@ public abstract class UserTests(Database database)
     public async Task Deleting_an_account_leaves_its_log_and_revives_no_key(bool isBlocked)
     {
         var (team, key) = await TeamWithKey();
-        await Acts.Perform(isBlocked ? UserAct.Block : UserAct.SignOut, team.Owner, by: null, Cancel);
+        await Actions.Perform(isBlocked ? UserAction.Block : UserAction.SignOut, team.Owner, by: null, Cancel);
         database.Clock.Advance(TimeSpan.FromMinutes(1));
 
-        await Acts.Perform(UserAct.Delete, team.Owner, team.Viewer, Cancel);
+        await Actions.Perform(UserAction.Delete, team.Owner, team.Viewer, Cancel);
 
         Assert.Null(await Users.Find(team.Owner, Cancel));
         Assert.Equal(isBlocked, await database.Keys.Find(key, Cancel) is null);
         Assert.Equal(
-            new UserActEntry(UserAct.Delete, database.Clock.Now, team.Viewer, $"{team.Viewer:n}@example.org"),
+            new UserActionEntry(UserAction.Delete, database.Clock.Now, team.Viewer, $"{team.Viewer:n}@example.org"),
             (await Users.ListAuditEntries(team.Owner, Cancel))[0]);
     }
 
-    [Theory, InlineData(UserAct.Block), InlineData(UserAct.Delete), InlineData(UserAct.RemoveOperator)]
-    public async Task Operators_do_not_lock_themselves_out(UserAct act)
+    [Theory, InlineData(UserAction.Block), InlineData(UserAction.Delete), InlineData(UserAction.RemoveOperator)]
+    public async Task Operators_do_not_lock_themselves_out(UserAction action)
     {
         var user = await TestTeam.Account(database);
 
-        Assert.Equal(AccountOutcome.SelfLockout, await Acts.Perform(act, user, user, Cancel));
+        Assert.Equal(AccountOutcome.SelfLockout, await Actions.Perform(action, user, user, Cancel));
         Assert.Empty(await Users.ListAuditEntries(user, Cancel));
     }
 
@@ -126,7 +126,7 @@ public abstract class UserTests(Database database)
             team.Owner, team.Id, "Tracker", ApiScopes.ReadResults, Cancel)).Value!);
     }
 
-    private async Task<Guid> Add(string email) => (await Acts.Add(email, by: null, Cancel))!.Value;
+    private async Task<Guid> Add(string email) => (await Actions.Add(email, by: null, Cancel))!.Value;
 
     private async Task<List<Guid>> Find(UserSearch search) =>
         [.. (await Users.Search(search, 0, 10, Cancel)).Select(user => user.Account.Id)];

@@ -46,7 +46,7 @@ public abstract class SwappedAnswerTests
         var swapped = await db.Candidates.Where(row => row.Name == "Ann" || row.Name == "Bob").ToListAsync(Cancel);
         Assert.Equal([Decision.Open, Decision.Open], swapped.Select(row => row.Decision));
         Assert.Equal(decisions, await db.Decisions.CountAsync(Cancel));
-        var repairs = db.AuditEntries.Where(row => row.Act == TeamAction.UpdatedTest && row.By == Guid.Empty);
+        var repairs = db.AuditEntries.Where(row => row.Action == TeamAction.UpdatedTest && row.By == Guid.Empty);
         var repair = await repairs.SingleAsync(Cancel);
         Assert.Equal(2, repair.Affected);
 

@@ -62,7 +62,7 @@ internal sealed class Club : IAsyncDisposable
         _database.Clock.Advance(At(hour).AddMinutes(minutes) - _database.Clock.Now);
 
     public async Task<Guid> Account(string domain = "example.org") =>
-        (await GetService<UserActs>().Add($"{Guid.NewGuid():n}@{domain}", by: null, Cancel))!.Value;
+        (await GetService<UserActions>().Add($"{Guid.NewGuid():n}@{domain}", by: null, Cancel))!.Value;
 
     /// <summary>Creates a user with a partner profile.</summary>
     public async Task<Guid> Member(string name, InterviewLevel level = InterviewLevel.Senior, Guid? account = null)

@@ -12,7 +12,7 @@ internal sealed class QuickMatch(IServiceProvider services)
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     public async Task<Guid> Account() =>
-        (await GetService<UserActs>().Add($"{Guid.NewGuid():n}@example.org", by: null, Cancel))!.Value;
+        (await GetService<UserActions>().Add($"{Guid.NewGuid():n}@example.org", by: null, Cancel))!.Value;
 
     /// <summary>Plays a full session, without submitting the interviewer's feedback.</summary>
     public async Task<Guid> PlaySession(Guid interviewer, Guid candidate)

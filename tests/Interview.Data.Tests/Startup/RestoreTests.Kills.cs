@@ -25,7 +25,7 @@ public abstract partial class RestoreTests
         await database.Delivers();
         await database.CandidateData.Delete(team.Owner, team.Id, deletedCandidate.Candidate, Cancel);
         await database.Data.Delete(deletedUser, Cancel);
-        await Acts.Perform(UserAct.Block, team.Viewer, by: null, Cancel);
+        await Actions.Perform(UserAction.Block, team.Viewer, by: null, Cancel);
         await team.Invites(assessment);
         var old = new Contents(Candidates: 1, Accounts: 4, Blocked: 1, Emails: 0, LoggedLosses: 0, Restores: 0);
         var restored = old with { Candidates = 0, LoggedLosses = 1, Restores = 1 };
@@ -96,7 +96,7 @@ public abstract partial class RestoreTests
             await db.Accounts.CountAsync(Cancel),
             await db.Accounts.CountAsync(account => account.BlockedAt != null, Cancel),
             await db.Emails.CountAsync(Cancel),
-            await db.AuditEntries.CountAsync(entry => entry.Act == TeamAction.LostInvitation, Cancel),
+            await db.AuditEntries.CountAsync(entry => entry.Action == TeamAction.LostInvitation, Cancel),
             await RestoreLog.QueryTimes(db).CountAsync(Cancel));
     }
 

@@ -147,9 +147,9 @@ public abstract partial class RestoreTests
         return (team, await team.Assesses(set), question);
     }
 
-    private async Task<List<AuditEntry>> ReadLog(TestTeam team, TeamAction act)
+    private async Task<List<AuditEntry>> ReadLog(TestTeam team, TeamAction action)
     {
         var log = await database.Services.GetRequiredService<AuditLog>().ListPage(team.Owner, team.Id, 1, 100, Cancel);
-        return [.. log!.Where(entry => entry.Act == act)];
+        return [.. log!.Where(entry => entry.Action == action)];
     }
 }

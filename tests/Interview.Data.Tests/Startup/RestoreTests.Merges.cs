@@ -36,13 +36,13 @@ public abstract partial class RestoreTests
         var blocked = await TestTeam.Account(database);
         var demoted = await TestTeam.Account(database);
         await team.ConfirmsAddresses();
-        await Acts.Perform(UserAct.MakeOperator, team.Curator, by: null, Cancel);
+        await Actions.Perform(UserAction.MakeOperator, team.Curator, by: null, Cancel);
         var backup = await BackUp();
         await Merge(team.Reviewer, into: team.Viewer);
         await Merge(team.Viewer, into: blocked);
         await Merge(team.Curator, into: demoted);
-        await Acts.Perform(UserAct.Block, blocked, by: null, Cancel);
-        await Acts.Perform(UserAct.RemoveOperator, demoted, by: null, Cancel);
+        await Actions.Perform(UserAction.Block, blocked, by: null, Cancel);
+        await Actions.Perform(UserAction.RemoveOperator, demoted, by: null, Cancel);
         await database.TeamStore.Remove(team.Owner, team.Id, blocked, Cancel);
         await database.TeamStore.ChangeRole(team.Owner, team.Id, demoted, TeamRole.Viewer, Cancel);
 
@@ -67,7 +67,7 @@ public abstract partial class RestoreTests
         await Merge(other, into: kept);
         await using (var db = database.Context())
         {
-            await db.UserActs.Where(row => row.By == other).ExecuteDeleteAsync(Cancel);
+            await db.UserActions.Where(row => row.By == other).ExecuteDeleteAsync(Cancel);
         }
 
         var result = await Restore(backup);

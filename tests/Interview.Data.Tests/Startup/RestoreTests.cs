@@ -24,7 +24,7 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    private UserActs Acts => database.Services.GetRequiredService<UserActs>();
+    private UserActions Actions => database.Services.GetRequiredService<UserActions>();
 
     private UserDirectory Users => database.Services.GetRequiredService<UserDirectory>();
 
@@ -84,8 +84,8 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
         var deleted = await TestTeam.Account(database);
         var visitor = await database.Visitors.Create(Cancel);
         var backup = await BackUp();
-        await Acts.Perform(UserAct.Block, blocked, by: null, Cancel);
-        await Acts.Perform(UserAct.Delete, deleted, by: null, Cancel);
+        await Actions.Perform(UserAction.Block, blocked, by: null, Cancel);
+        await Actions.Perform(UserAction.Delete, deleted, by: null, Cancel);
         await database.Data.Delete(visitor, Cancel);
 
         await Restore(backup);
@@ -93,7 +93,7 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
 
         Assert.NotNull((await Users.Find(blocked, Cancel))!.Account.BlockedAt);
         Assert.Equal(1, result.Data.Learners);
-        Assert.Equal(UserAct.Delete, Assert.Single(await Users.ListAuditEntries(deleted, Cancel)).Act);
+        Assert.Equal(UserAction.Delete, Assert.Single(await Users.ListAuditEntries(deleted, Cancel)).Action);
         Assert.Empty(result.Warnings);
     }
 

@@ -137,7 +137,7 @@ public sealed class OpenTeamPageTests(Chromium chromium, PostgreSqlAppProcess ap
         var teams = _otherNode.GetRequiredService<TeamStore>();
         var teamId = Guid.Parse(_team.Address.Split('/')[^1]);
         var member = (await _otherNode.GetRequiredService<UserManager<Account>>().FindByEmailAsync(_team.Email))!.Id;
-        var owner = (await _otherNode.GetRequiredService<UserActs>().Add($"new-{_team.Email}", null, Cancel))!.Value;
+        var owner = (await _otherNode.GetRequiredService<UserActions>().Add($"new-{_team.Email}", null, Cancel))!.Value;
         await teams.Join(owner, (await teams.Invite(member, teamId, TeamRole.Owner, Cancel))!, Cancel);
         Assert.Equal(TeamOutcome.Succeeded, newRole is { } role
             ? await teams.ChangeRole(owner, teamId, member, role, Cancel)

@@ -69,10 +69,10 @@ internal sealed class Company(IServiceProvider services)
     {
         var (owner, colleague) = (await Register(), await Register());
         await Rehearse(owner);
-        await GetService<UserActs>().Perform(UserAct.ConfirmEmail, owner, by: null, Cancel);
+        await GetService<UserActions>().Perform(UserAction.ConfirmEmail, owner, by: null, Cancel);
         Assert.Equal(
             AccountOutcome.Succeeded,
-            await GetService<UserActs>().Perform(UserAct.MakeOperator, owner, by: null, Cancel));
+            await GetService<UserActions>().Perform(UserAction.MakeOperator, owner, by: null, Cancel));
         Assert.Equal(OwnQuestionOutcome.Succeeded, await SavePicture(owner));
         Assert.NotNull(await GetService<FormDrafts>().Write(
             owner, "/bookmarks#", new Draft("""{"note":["Ask"]}""", 0), Cancel));

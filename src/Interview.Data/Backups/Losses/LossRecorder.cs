@@ -63,7 +63,8 @@ internal sealed class LossRecorder(Dictionary<Guid, TeamSnapshot> oldTeams, Time
         {
             var losses = new TeamLosses(oldTeam, teams.GetValueOrDefault(id, TeamSnapshot.Empty), now);
             var entries = losses.ListEntries();
-            Losses.AddRange(entries.Where(entry => entry.Act != TeamAction.RestoredBackup).Select(TeamLosses.Describe));
+            Losses.AddRange(
+                entries.Where(entry => entry.Action != TeamAction.RestoredBackup).Select(TeamLosses.Describe));
             if (teams.ContainsKey(id))
             {
                 allEntries.AddRange(entries);
@@ -80,7 +81,7 @@ internal sealed class LossRecorder(Dictionary<Guid, TeamSnapshot> oldTeams, Time
         Id = Guid.CreateVersion7(time.GetNow()),
         At = time.GetNow(),
         By = Guid.Empty,
-        Act = TeamAction.RestoredBackup,
+        Action = TeamAction.RestoredBackup,
         Subject = teamId,
         Detail = oldTeams.ContainsKey(teamId) ? "" : "unknown",
     };

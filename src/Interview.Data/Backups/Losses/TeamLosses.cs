@@ -22,7 +22,7 @@ internal sealed class TeamLosses(TeamSnapshot old, TeamSnapshot restored, DateTi
     public static string Describe(AuditEntryRow loss)
     {
         var subject = loss.CandidateNumber is { } number ? $"candidate {number} ({loss.Subject})" : $"{loss.Subject}";
-        var what = loss.Act switch
+        var what = loss.Action switch
         {
             TeamAction.LostInvitation when loss.Detail == StartedDetail => "the invitation and attempt of",
             TeamAction.LostInvitation => "the invitation of",
@@ -48,17 +48,17 @@ internal sealed class TeamLosses(TeamSnapshot old, TeamSnapshot restored, DateTi
     public bool NeedsWithdrawal(AuditEntryRow loss)
     {
         var wasGrantedAttempt = old.Candidates.GetValueOrDefault(loss.Subject) is { HasStarted: false, HasLink: true };
-        return loss.Act == TeamAction.LostAttempt && HasNoAttempt(loss.Subject) && !wasGrantedAttempt;
+        return loss.Action == TeamAction.LostAttempt && HasNoAttempt(loss.Subject) && !wasGrantedAttempt;
     }
 
     /// <summary>Keeps the ID, so a later restore finds the original. Drops the reason, which may hold a name.</summary>
-    private static AuditEntryRow Copy(AuditEntryRow entry, TeamAction act, string detail) => new()
+    private static AuditEntryRow Copy(AuditEntryRow entry, TeamAction action, string detail) => new()
     {
         TeamId = entry.TeamId,
         Id = entry.Id,
         At = entry.At,
         By = entry.By,
-        Act = act,
+        Action = action,
         Subject = entry.Subject,
         Detail = detail,
         AssessmentId = entry.AssessmentId,
@@ -71,7 +71,7 @@ internal sealed class TeamLosses(TeamSnapshot old, TeamSnapshot restored, DateTi
     {
         // The backup may be the newer copy, and lack a candidate on purpose.
         var deleted = restored.Log.ExceptBy(old.Log.Select(entry => entry.Id), entry => entry.Id)
-            .Where(entry => entry.Act is TeamAction.DeletedCandidate or TeamAction.DeletedOnDate)
+            .Where(entry => entry.Action is TeamAction.DeletedCandidate or TeamAction.DeletedOnDate)
             .Select(entry => entry.Subject)
             .ToHashSet();
         return
@@ -84,7 +84,7 @@ internal sealed class TeamLosses(TeamSnapshot old, TeamSnapshot restored, DateTi
                 Id = Guid.CreateVersion7(now),
                 At = now,
                 By = Guid.Empty,
-                Act = loss.Value,
+                Action = loss.Value,
                 Subject = candidate.Id,
                 Detail = loss == TeamAction.LostInvitation && candidate.HasStarted ? StartedDetail : "",
                 AssessmentId = candidate.AssessmentId,
@@ -94,27 +94,27 @@ internal sealed class TeamLosses(TeamSnapshot old, TeamSnapshot restored, DateTi
 
     private AuditEntryRow? ConvertMissingEntry(AuditEntryRow entry)
     {
-        if (entry.Act is TeamAction.RestoredBackup or TeamAction.LostChange)
+        if (entry.Action is TeamAction.RestoredBackup or TeamAction.LostChange)
         {
             return entry;
         }
 
-        if (entry.Act == TeamAction.LostInvitation && entry.Detail == StartedDetail && HasNoAttempt(entry.Subject))
+        if (entry.Action == TeamAction.LostInvitation && entry.Detail == StartedDetail && HasNoAttempt(entry.Subject))
         {
             return Copy(entry, TeamAction.LostAttempt, detail: "");
         }
 
-        if (entry.Act is TeamAction.LostInvitation or TeamAction.LostAttempt or TeamAction.LostAnswers)
+        if (entry.Action is TeamAction.LostInvitation or TeamAction.LostAttempt or TeamAction.LostAnswers)
         {
             return IsRecovered(entry) ? null : entry;
         }
 
-        if (IgnoredActions.Contains(entry.Act))
+        if (IgnoredActions.Contains(entry.Action))
         {
             return null;
         }
 
-        return Copy(entry, TeamAction.LostChange, $"{entry.Act}:{entry.Detail}");
+        return Copy(entry, TeamAction.LostChange, $"{entry.Action}:{entry.Detail}");
     }
 
     private bool HasNoAttempt(Guid candidateId) =>

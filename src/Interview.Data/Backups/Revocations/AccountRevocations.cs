@@ -9,32 +9,32 @@ internal static class AccountRevocations
 {
     public static async Task<List<Revocation>> Read(InterviewDb old)
     {
-        var entries = await old.UserActs.OrderBy(entry => entry.Id).ToListAsync();
+        var entries = await old.UserActions.OrderBy(entry => entry.Id).ToListAsync();
         return
         [
-            .. entries.Where(entry => entry.Act != UserAct.Merge).Select(entry =>
-                new Revocation($"the {entry.Act} action for user {entry.Subject}", db => Apply(db, entry))),
+            .. entries.Where(entry => entry.Action != UserAction.Merge).Select(entry =>
+                new Revocation($"the {entry.Action} action for user {entry.Subject}", db => Apply(db, entry))),
             .. await MergeRevocations.Read(old, entries),
         ];
     }
 
-    public static async Task<bool> Apply(InterviewDb db, UserActRow entry)
+    public static async Task<bool> Apply(InterviewDb db, UserActionRow entry)
     {
-        if (await db.UserActs.AnyAsync(row => row.Id == entry.Id))
+        if (await db.UserActions.AnyAsync(row => row.Id == entry.Id))
         {
             return false;
         }
 
         // The deletion log repeats the deletion itself.
-        if (entry.Act == UserAct.Delete)
+        if (entry.Action == UserAction.Delete)
         {
-            db.UserActs.Add(entry);
+            db.UserActions.Add(entry);
             return false;
         }
 
         if (!await db.Accounts.AnyAsync(account => account.Id == entry.Subject))
         {
-            if (entry.Act == UserAct.Block)
+            if (entry.Action == UserAction.Block)
             {
                 throw new InvalidOperationException("The account isn't in the backup, so they can sign up again.");
             }
@@ -42,8 +42,8 @@ internal static class AccountRevocations
             return false;
         }
 
-        await UserActs.Apply(db, entry.Act, entry.Subject, entry.At);
-        db.UserActs.Add(entry);
-        return entry.Act is not (UserAct.Add or UserAct.Export or UserAct.ResetPassword);
+        await UserActions.Apply(db, entry.Action, entry.Subject, entry.At);
+        db.UserActions.Add(entry);
+        return entry.Action is not (UserAction.Add or UserAction.Export or UserAction.ResetPassword);
     }
 }

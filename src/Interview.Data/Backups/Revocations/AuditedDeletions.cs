@@ -25,16 +25,16 @@ internal static class AuditedDeletions
 
     public static async Task<List<DeletionRow>> Read(InterviewDb db)
     {
-        var deletions = await db.UserActs
-            .Where(entry => entry.Act == UserAct.Delete)
+        var deletions = await db.UserActions
+            .Where(entry => entry.Action == UserAction.Delete)
             .Select(entry =>
                 new DeletionRow { Id = entry.Id, At = entry.At, Kind = DeletionKind.User, Subject = entry.Subject })
             .ToListAsync();
 
         var actions = Kinds.Keys.ToList();
-        foreach (var entry in await db.AuditEntries.Where(entry => actions.Contains(entry.Act)).ToListAsync())
+        foreach (var entry in await db.AuditEntries.Where(entry => actions.Contains(entry.Action)).ToListAsync())
         {
-            deletions.Add(new() { Id = entry.Id, At = entry.At, Kind = Kinds[entry.Act], Subject = entry.Subject });
+            deletions.Add(new() { Id = entry.Id, At = entry.At, Kind = Kinds[entry.Action], Subject = entry.Subject });
         }
 
         return deletions;

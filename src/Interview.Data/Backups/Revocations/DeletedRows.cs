@@ -82,7 +82,7 @@ internal static class DeletedRows
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.CandidateId, (Guid?)null));
         if (deletion.Kind == DeletionKind.User)
         {
-            await UserActs.WithdrawAndDelete(db, user, deletion.At);
+            await UserActions.WithdrawAndDelete(db, user, deletion.At);
         }
         else
         {

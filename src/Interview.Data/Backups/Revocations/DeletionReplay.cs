@@ -83,7 +83,7 @@ internal sealed class DeletionReplay(List<DeletionRow> log, HashSet<Guid> surviv
     /// </summary>
     private static async Task<List<DeletionRow>> ListForFormerIds(InterviewDb old, List<DeletionRow> log)
     {
-        var merges = await old.UserActs.Where(entry => entry.Act == UserAct.Merge).ToListAsync();
+        var merges = await old.UserActions.Where(entry => entry.Action == UserAction.Merge).ToListAsync();
         var mergesByAccount = merges.Where(MergeLog.IsFormerId).ToLookup(merge => merge.Subject);
         var copies =
             from deletion in log

@@ -16,13 +16,13 @@ internal static class MergeRevocations
     private static readonly List<TeamAction> MembershipActions =
         [TeamAction.RemovedMember, TeamAction.ChangedRole, TeamAction.GaveAssessments];
 
-    public static async Task<List<Revocation>> Read(InterviewDb old, List<UserActRow> log)
+    public static async Task<List<Revocation>> Read(InterviewDb old, List<UserActionRow> log)
     {
         var revocations = new List<Revocation>();
         var logs = log.ToLookup(entry => entry.Subject);
         var accounts = await old.Accounts.ToDictionaryAsync(account => account.Id);
         var members = await old.Members.ToDictionaryAsync(member => (member.TeamId, member.UserId));
-        var teamLogs = (await old.AuditEntries.Where(entry => MembershipActions.Contains(entry.Act)).ToListAsync())
+        var teamLogs = (await old.AuditEntries.Where(entry => MembershipActions.Contains(entry.Action)).ToListAsync())
             .OrderByDescending(entry => entry.At)
             .ToLookup(entry => entry.Subject);
         foreach (var merge in log.Where(MergeLog.IsFormerId))
@@ -35,8 +35,8 @@ internal static class MergeRevocations
                 revocations.Add(LimitMembership(formerId, entry, membership));
             }
 
-            var latestActions = logs[merge.Subject].Reverse().DistinctBy(entry => entry.Act);
-            foreach (var entry in latestActions.Where(entry => IsInEffect(entry.Act, kept)))
+            var latestActions = logs[merge.Subject].Reverse().DistinctBy(entry => entry.Action);
+            foreach (var entry in latestActions.Where(entry => IsInEffect(entry.Action, kept)))
             {
                 revocations.Add(RepeatAction(formerId, entry));
             }
@@ -48,43 +48,43 @@ internal static class MergeRevocations
         }
 
         // Earlier releases logged a merge without the former ID.
-        var merges = log.Where(entry => entry.Act == UserAct.Merge);
+        var merges = log.Where(entry => entry.Action == UserAction.Merge);
         revocations.AddRange(merges.Where(merge => !HasFormerIdEntry(merge, logs[merge.Subject])).Select(WarnIfUndone));
         return revocations;
     }
 
-    private static bool HasFormerIdEntry(UserActRow merge, IEnumerable<UserActRow> accountLog) =>
+    private static bool HasFormerIdEntry(UserActionRow merge, IEnumerable<UserActionRow> accountLog) =>
         accountLog.Any(entry => MergeLog.IsFormerId(entry) && entry.At == merge.At);
 
-    private static bool IsInEffect(UserAct act, Account? kept) => act switch
+    private static bool IsInEffect(UserAction action, Account? kept) => action switch
     {
-        UserAct.Block => kept is { BlockedAt: not null },
-        UserAct.RemoveOperator => kept is { IsOperator: false },
+        UserAction.Block => kept is { BlockedAt: not null },
+        UserAction.RemoveOperator => kept is { IsOperator: false },
         _ => false,
     };
 
-    private static Revocation RepeatAction(Guid formerId, UserActRow entry) =>
-        new($"the {entry.Act} action for user {formerId}, who was merged into {entry.Subject}", async db =>
+    private static Revocation RepeatAction(Guid formerId, UserActionRow entry) =>
+        new($"the {entry.Action} action for user {formerId}, who was merged into {entry.Subject}", async db =>
         {
             if (!await db.Accounts.AnyAsync(row => row.Id == formerId))
             {
                 return false;
             }
 
-            var entryForFormerId = new UserActRow
+            var entryForFormerId = new UserActionRow
             {
                 Id = Guid.CreateVersion7(entry.At),
                 At = entry.At,
                 By = entry.By,
                 Subject = formerId,
-                Act = entry.Act,
+                Action = entry.Action,
             };
             return await AccountRevocations.Apply(db, entryForFormerId);
         });
 
     /// <summary>Limits a user's team access to the merged account's most recent access.</summary>
     private static Revocation LimitMembership(Guid formerId, AuditEntryRow entry, MemberRow? latest) =>
-        new($"{entry.Act} for {formerId} in team {entry.TeamId}", async db =>
+        new($"{entry.Action} for {formerId} in team {entry.TeamId}", async db =>
         {
             var team = entry.TeamId;
             var member = db.Members.Where(row => row.TeamId == team && row.UserId == formerId);
@@ -110,7 +110,7 @@ internal static class MergeRevocations
             }
 
             await new TeamContext(db, entry.By, team, TeamRole.Owner, entry.At)
-                .WriteAuditEntry(entry.Act, formerId, entry.Detail);
+                .WriteAuditEntry(entry.Action, formerId, entry.Detail);
             return true;
         });
 
@@ -127,10 +127,10 @@ internal static class MergeRevocations
             return false;
         });
 
-    private static Revocation WarnIfUndone(UserActRow merge) =>
+    private static Revocation WarnIfUndone(UserActionRow merge) =>
         new($"a merge into user {merge.Subject}", async db =>
         {
-            if (!await db.UserActs.AnyAsync(entry => entry.Id == merge.Id))
+            if (!await db.UserActions.AnyAsync(entry => entry.Id == merge.Id))
             {
                 throw new InvalidOperationException(
                     "The log doesn't name the other account. If it's back, repeat any deletion or block for it.");

@@ -42,7 +42,7 @@ internal sealed class TeamRevocations(
         var oldLinkHashes = await old.Candidates.Select(row => new { row.Id, Hash = row.KeyHash })
             .Concat(old.Assessments.Select(row => new { row.Id, Hash = row.OpenKeyHash }))
             .ToDictionaryAsync(link => link.Id, link => link.Hash);
-        var entries = await old.AuditEntries.Where(entry => ReplayedActions.Contains(entry.Act)).ToListAsync();
+        var entries = await old.AuditEntries.Where(entry => ReplayedActions.Contains(entry.Action)).ToListAsync();
         var teams = new TeamRevocations(
             oldMembers, oldLinkHashes, await ReadAddresses(old, entries), await ReadInterviews(old, entries));
 
@@ -52,17 +52,18 @@ internal sealed class TeamRevocations(
             .. entries.OrderByDescending(entry => teams.FindMember(entry)?.Role == TeamRole.Owner)
                 .ThenBy(entry => entry.At)
                 .Select(entry => new Revocation(
-                    $"{entry.Act} for {entry.Subject} in team {entry.TeamId}", db => teams.Apply(db, entry))),
+                    $"{entry.Action} for {entry.Subject} in team {entry.TeamId}", db => teams.Apply(db, entry))),
         ];
     }
 
     private static bool IsAboutInterview(AuditEntryRow entry) =>
-        entry.Act is TeamAction.CanceledInterview or TeamAction.ChangedPanel;
+        entry.Action is TeamAction.CanceledInterview or TeamAction.ChangedPanel;
 
     private static async Task<Dictionary<Guid, Address>> ReadAddresses(InterviewDb old, List<AuditEntryRow> entries)
     {
         // Data formats without corrections also lack one of these columns.
-        var corrected = entries.Where(entry => entry.Act == TeamAction.CorrectedEmail).Select(entry => entry.Subject);
+        var corrected = entries.Where(entry => entry.Action == TeamAction.CorrectedEmail)
+            .Select(entry => entry.Subject);
         var candidates = corrected.ToList();
         if (candidates.Count == 0)
         {
@@ -119,7 +120,7 @@ internal sealed class TeamRevocations(
     private async Task<bool> TryRepeat(InterviewDb db, AuditEntryRow entry)
     {
         var linkHash = linkHashes.GetValueOrDefault(entry.Subject);
-        switch (entry.Act)
+        switch (entry.Action)
         {
             case TeamAction.Joined or TeamAction.ChangedRole or TeamAction.GaveAssessments or TeamAction.RemovedMember:
                 await UpdateMember(db, entry);
@@ -171,7 +172,7 @@ internal sealed class TeamRevocations(
     {
         var team = entry.TeamId;
         var teamMembers = db.Members.Where(row => row.TeamId == team);
-        if (entry.Act == TeamAction.Joined)
+        if (entry.Action == TeamAction.Joined)
         {
             // The entry doesn't say which invitation was used up, so none may work again.
             await db.MemberInvitations.Where(row => row.TeamId == team).ExecuteDeleteAsync();

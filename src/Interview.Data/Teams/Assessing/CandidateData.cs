@@ -89,7 +89,7 @@ public sealed class CandidateData(
         await work.Lock();
         var isLogged = await work.Db.AuditEntries.AnyAsync(entry => entry.AssessmentId == assessment.Id
             && entry.CandidateNumber == null
-            && entry.Act == TeamAction.DeletedOnDate
+            && entry.Action == TeamAction.DeletedOnDate
             && entry.At >= assessment.Terms.KeepUntil);
         if (isLogged)
         {

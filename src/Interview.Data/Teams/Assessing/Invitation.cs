@@ -11,7 +11,7 @@ internal sealed partial record Invitation(
     CandidateRow Row, SessionRow? Session, AssessmentTerms Terms, DateTimeOffset Now)
 {
     /// <summary>The audit entries to commit with this state.</summary>
-    public ImmutableList<(TeamAction Act, AuditDetails Details)> AuditEntries { get; private init; } = [];
+    public ImmutableList<(TeamAction Action, AuditDetails Details)> AuditEntries { get; private init; } = [];
 
     /// <summary>The event to add to the candidate's report, if any.</summary>
     public Evidence? Evidence { get; private init; }
@@ -185,7 +185,7 @@ internal sealed partial record Invitation(
     /// <summary>Repeats an action that a restored backup lacks. The caller restores its audit entry.</summary>
     public Invitation Replay(AuditEntryRow entry, string? linkHash)
     {
-        if (entry.Act == TeamAction.AskedForDeletion)
+        if (entry.Action == TeamAction.AskedForDeletion)
         {
             return With(Row with { DeletionAskedAt = entry.At });
         }
@@ -217,14 +217,14 @@ internal sealed partial record Invitation(
             new() { Detail = $"{minutes}", Before = $"{Row.ExtraMinutes} minutes", After = $"{minutes} minutes" });
     }
 
-    private Invitation SetDeadline(DateTimeOffset? deadline, TeamAction act = TeamAction.SetDeadline)
+    private Invitation SetDeadline(DateTimeOffset? deadline, TeamAction action = TeamAction.SetDeadline)
     {
         if (deadline == Row.Deadline)
         {
             return this;
         }
 
-        return With(Row with { Deadline = deadline }).Audit(act, new()
+        return With(Row with { Deadline = deadline }).Audit(action, new()
         {
             Before = TermsDiff.FormatTime(Terms.ClampDeadline(Row.Deadline)),
             After = TermsDiff.FormatTime(Terms.ClampDeadline(deadline)),
@@ -233,6 +233,6 @@ internal sealed partial record Invitation(
 
     private Invitation With(CandidateRow row) => this with { Row = row };
 
-    private Invitation Audit(TeamAction act, AuditDetails? details = null) =>
-        this with { AuditEntries = AuditEntries.Add((act, details ?? new())) };
+    private Invitation Audit(TeamAction action, AuditDetails? details = null) =>
+        this with { AuditEntries = AuditEntries.Add((action, details ?? new())) };
 }

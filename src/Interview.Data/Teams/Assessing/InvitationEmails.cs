@@ -19,16 +19,16 @@ public static class InvitationEmails
     /// </summary>
     /// <remarks>Invitations, decisions, and samples each have a limit of their own.</remarks>
     internal static async Task<bool> TryReserveQuota(
-        TeamContext work, int count, TeamAction act = TeamAction.EmailedInvitations)
+        TeamContext work, int count, TeamAction action = TeamAction.EmailedInvitations)
     {
-        var limit = act == TeamAction.EmailedSample ? SamplesPerDay : PerDay;
+        var limit = action == TeamAction.EmailedSample ? SamplesPerDay : PerDay;
         var owners = await QueryOwners(work.Db).Where(row => row.TeamId == work.TeamId)
             .Select(row => row.UserId).OrderBy(owner => owner).ToListAsync();
         foreach (var owner in owners)
         {
             // The lock serializes concurrent quota checks.
             await work.Db.LockUser(owner);
-            var remaining = limit - await CountRecentlySent(work, owner, act);
+            var remaining = limit - await CountRecentlySent(work, owner, action);
             if (count > remaining)
             {
                 return false;
@@ -40,7 +40,7 @@ public static class InvitationEmails
             return false;
         }
 
-        await work.WriteAuditEntry(act, work.TeamId, count.ToString(CultureInfo.InvariantCulture));
+        await work.WriteAuditEntry(action, work.TeamId, count.ToString(CultureInfo.InvariantCulture));
         return true;
     }
 
@@ -48,7 +48,7 @@ public static class InvitationEmails
         db.Members.Where(row => row.Role == TeamRole.Owner);
 
     /// <summary>Returns the number of emails that an owner's teams sent in the last 24 hours.</summary>
-    private static async Task<int> CountRecentlySent(TeamContext work, Guid owner, TeamAction act)
+    private static async Task<int> CountRecentlySent(TeamContext work, Guid owner, TeamAction action)
     {
         var owned = QueryOwners(work.Db).Where(row => row.UserId == owner).Select(row => row.TeamId);
         var since = work.Now.AddDays(-1);
@@ -58,7 +58,7 @@ public static class InvitationEmails
         var loggedCounts = await work.Db.AuditEntries
             .Where(row => owned.Contains(row.TeamId)
                 && row.Id > minId
-                && row.Act == act
+                && row.Action == action
                 && row.At > since)
             .Select(row => row.Detail)
             .ToListAsync();

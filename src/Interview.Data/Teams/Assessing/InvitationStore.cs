@@ -128,9 +128,9 @@ internal static partial class InvitationStore
     private static void AddRecords(TeamContext actor, Invitation invitation)
     {
         var row = invitation.Row;
-        foreach (var (act, details) in invitation.AuditEntries)
+        foreach (var (action, details) in invitation.AuditEntries)
         {
-            actor.AddAuditEntry(act, row.Id, details with { Assessment = row.AssessmentId, Candidate = row.Number });
+            actor.AddAuditEntry(action, row.Id, details with { Assessment = row.AssessmentId, Candidate = row.Number });
         }
 
         if (invitation.Evidence is { } evidence)

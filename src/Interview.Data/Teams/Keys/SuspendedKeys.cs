@@ -12,10 +12,10 @@ internal static class SuspendedKeys
 {
     /// <summary>Queries the audit entries that record the creation of suspended keys.</summary>
     public static IQueryable<AuditEntryRow> QueryCreationEntries(InterviewDb db) => db.AuditEntries.Where(creation =>
-        creation.Act == TeamAction.CreatedKey
+        creation.Action == TeamAction.CreatedKey
         && db.Accounts.Any(creator => creator.Id == creation.By && creator.BlockedAt != null)
         && !db.AuditEntries.Any(kept => kept.TeamId == creation.TeamId
-            && kept.Act == TeamAction.KeptLeftover
+            && kept.Action == TeamAction.KeptLeftover
             && kept.Subject == creation.Subject
             && db.Accounts.Any(owner => owner.Id == kept.By && owner.BlockedAt == null)));
 

@@ -4,7 +4,7 @@ namespace Interview.Data.Teams.Members;
 /// <param name="By">The member's email address or the API key's name, or null if the account was deleted.</param>
 /// <param name="Subject">The ID of the action's target.</param>
 /// <param name="Detail">What changed, in a few words; may be empty.</param>
-public sealed record AuditEntry(DateTimeOffset At, string? By, TeamAction Act, Guid Subject, string Detail)
+public sealed record AuditEntry(DateTimeOffset At, string? By, TeamAction Action, Guid Subject, string Detail)
 {
     /// <summary>Whether the app did it by itself, such as in an upgrade.</summary>
     public bool IsAutomatic { get; init; }

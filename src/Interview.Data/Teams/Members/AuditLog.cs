@@ -109,7 +109,7 @@ public sealed class AuditLog(TeamAuthorizer authorizer)
                 row.At,
                 db.Accounts.Where(account => account.Id == row.By).Select(account => account.Email).FirstOrDefault()
                     ?? db.ApiKeys.Where(key => key.Id == row.By).Select(key => "API key " + key.Name).FirstOrDefault(),
-                row.Act,
+                row.Action,
                 row.Subject,
                 row.Detail)
             {
@@ -137,7 +137,7 @@ public sealed class AuditLog(TeamAuthorizer authorizer)
 
     private static AuditEntry HideDecision(AuditEntry entry)
     {
-        var revealsDecision = entry.Act is TeamAction.DecidedCandidate or TeamAction.SentDecision
+        var revealsDecision = entry.Action is TeamAction.DecidedCandidate or TeamAction.SentDecision
             or TeamAction.DecidedInterview or TeamAction.SentInterviewDecision or TeamAction.LostChange
             or TeamAction.CopiedDecision or TeamAction.DismissedDecision;
         if (!revealsDecision)

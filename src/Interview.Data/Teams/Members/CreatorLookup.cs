@@ -24,7 +24,7 @@ internal sealed class CreatorLookup
     {
         var db = work.Db;
         var entries = await db.AuditEntries
-            .Where(row => row.TeamId == work.TeamId && CreationActions.Contains(row.Act))
+            .Where(row => row.TeamId == work.TeamId && CreationActions.Contains(row.Action))
             .Select(row => new CreationEntry(
                 row,
                 db.Accounts.Where(account => account.Id == row.By).Select(account => account.Email).FirstOrDefault()))

@@ -136,7 +136,7 @@ public sealed class JoinRules(ITransactionRunner transactions, TimeProvider time
         }
 
         var wasRemoved = await db.AuditEntries.AnyAsync(
-            row => row.TeamId == teamId && row.Act == TeamAction.RemovedMember && row.Subject == user);
+            row => row.TeamId == teamId && row.Action == TeamAction.RemovedMember && row.Subject == user);
         if (wasRemoved)
         {
             return false;

@@ -64,7 +64,7 @@ public sealed class OrphanedGrants(TeamAuthorizer authorizer)
             .Where(row => work.Db.Accounts.Any(account => account.Id == row.UserId && account.BlockedAt == null))
             .ToDictionaryAsync(row => row.UserId, row => row.Role, cancel);
         var kept = await work.Db.AuditEntries
-            .Where(row => row.TeamId == work.TeamId && row.Act == TeamAction.KeptLeftover)
+            .Where(row => row.TeamId == work.TeamId && row.Action == TeamAction.KeptLeftover)
             .ToListAsync(cancel);
         var active = await ListActive(work, cancel);
         return active.FindAll(grant => IsOrphaned(grant) && !IsKeptByOwner(grant));

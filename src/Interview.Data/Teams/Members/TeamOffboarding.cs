@@ -31,7 +31,7 @@ internal static class TeamOffboarding
     public static IQueryable<MemberInvitationRow> QueryAuthorizedInvitations(InterviewDb db) =>
         db.MemberInvitations.Where(invitation => db.AuditEntries.Any(creation =>
             creation.TeamId == invitation.TeamId
-            && creation.Act == TeamAction.InvitedMember
+            && creation.Action == TeamAction.InvitedMember
             && creation.Subject == invitation.Id
             && db.Accounts.Any(creator => creator.Id == creation.By && creator.BlockedAt == null)
             && db.Members.Any(member => member.TeamId == creation.TeamId

@@ -11,10 +11,10 @@ namespace Interview.Data.Teams.Records;
 /// <summary>The people and systems that received a candidate's data.</summary>
 /// <param name="Members">The number of members who can read the data.</param>
 /// <param name="Systems">The names of the API keys that can or could read it, and the hosts of webhooks.</param>
-/// <param name="Acts">
+/// <param name="Entries">
 /// The audit entries for shared links and downloads that include the candidate, oldest first.
 /// </param>
-public sealed record FileRecipients(int Members, ImmutableArray<string> Systems, ImmutableArray<AuditEntry> Acts)
+public sealed record FileRecipients(int Members, ImmutableArray<string> Systems, ImmutableArray<AuditEntry> Entries)
 {
     private static readonly List<TeamAction> DisclosureActions =
         [TeamAction.SharedReport, TeamAction.Downloaded, TeamAction.DownloadedFile];
@@ -28,7 +28,7 @@ public sealed record FileRecipients(int Members, ImmutableArray<string> Systems,
         var db = work.Db;
         var team = work.TeamId;
         var members = await db.Members.Where(memberRow => memberRow.TeamId == team).ToListAsync(cancel);
-        var acts = await LoadActs(work, row, namesMembers, cancel);
+        var entries = await LoadActions(work, row, namesMembers, cancel);
         var firstInterviewAt = await db.LiveInterviews
             .Where(live => live.CandidateId == row.Id && live.FrozenReport == null)
             .MinAsync(live => (DateTimeOffset?)live.CreatedAt, cancel);
@@ -39,27 +39,27 @@ public sealed record FileRecipients(int Members, ImmutableArray<string> Systems,
         return new FileRecipients(
             members.Count(CanRead),
             await ListSystems(work, row, cancel),
-            [.. acts.Where(Includes)]);
+            [.. entries.Where(Includes)]);
 
         bool CanRead(MemberRow member) => interviewers.Contains(member.UserId)
             || ViewerAccess.GetVisibleIds(member)?.Contains(row.AssessmentId) != false;
 
-        bool Includes(AuditEntry act)
+        bool Includes(AuditEntry logEntry)
         {
             // A team-wide results download has the scorecards, so it includes a candidate once they have an interview.
-            if (act.Subject == team && act.Detail == nameof(Download.Results))
+            if (logEntry.Subject == team && logEntry.Detail == nameof(Download.Results))
             {
-                return act.At >= firstInterviewAt;
+                return logEntry.At >= firstInterviewAt;
             }
 
             // The candidates table lists people from their invitation on.
-            if (act.Detail == nameof(Download.Candidates))
+            if (logEntry.Detail == nameof(Download.Candidates))
             {
-                return act.At >= DecisionIds.GetTime(row.Id);
+                return logEntry.At >= DecisionIds.GetTime(row.Id);
             }
 
-            var coversManyCandidates = act.Subject == row.AssessmentId || act.Subject == team;
-            return !coversManyCandidates || GetDisclosureEnd(act) >= endedAt;
+            var coversManyCandidates = logEntry.Subject == row.AssessmentId || logEntry.Subject == team;
+            return !coversManyCandidates || GetDisclosureEnd(logEntry) >= endedAt;
         }
     }
 
@@ -78,13 +78,13 @@ public sealed record FileRecipients(int Members, ImmutableArray<string> Systems,
         return [.. keys.Concat(webhooks.Select(address => new Uri(address).Host)).Distinct(StringComparer.Ordinal)];
     }
 
-    private static Task<List<AuditEntry>> LoadActs(
+    private static Task<List<AuditEntry>> LoadActions(
         TeamContext work, CandidateRow row, bool namesMembers, CancellationToken cancel)
     {
         var db = work.Db;
         var team = work.TeamId;
         return db.AuditEntries
-            .Where(entryRow => entryRow.TeamId == team && DisclosureActions.Contains(entryRow.Act))
+            .Where(entryRow => entryRow.TeamId == team && DisclosureActions.Contains(entryRow.Action))
             .Where(entry => entry.Subject == row.Id || entry.Subject == row.AssessmentId || entry.Subject == team
                 || ((entry.Detail == nameof(Download.Results) || entry.Detail == nameof(Download.Candidates))
                     && db.LiveInterviews.Any(live =>
@@ -93,14 +93,14 @@ public sealed record FileRecipients(int Members, ImmutableArray<string> Systems,
             .Select(entryRow => new AuditEntry(
                 entryRow.At,
                 db.Accounts.Where(by => namesMembers && by.Id == entryRow.By).Select(by => by.Email).FirstOrDefault(),
-                entryRow.Act,
+                entryRow.Action,
                 entryRow.Subject,
                 entryRow.Detail))
             .ToListAsync(cancel);
     }
 
     /// <summary>Returns a download's time, or a shared link's expiry. A link's entry has its days as detail.</summary>
-    private static DateTimeOffset GetDisclosureEnd(AuditEntry act) => act.Act == TeamAction.SharedReport
-        ? act.At.AddDays(int.Parse(act.Detail, CultureInfo.InvariantCulture))
-        : act.At;
+    private static DateTimeOffset GetDisclosureEnd(AuditEntry logEntry) => logEntry.Action == TeamAction.SharedReport
+        ? logEntry.At.AddDays(int.Parse(logEntry.Detail, CultureInfo.InvariantCulture))
+        : logEntry.At;
 }

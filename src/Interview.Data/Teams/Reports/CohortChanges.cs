@@ -33,9 +33,9 @@ internal static class CohortChanges
         var db = work.Db;
         var entries = await db.AuditEntries
             .Where(row => row.AssessmentId == assessment && row.At > version.AuditEntries.Latest)
-            .Select(row => new { row.Act, row.At, row.CandidateNumber })
+            .Select(row => new { row.Action, row.At, row.CandidateNumber })
             .ToListAsync(cancel);
-        if (!entries.TrueForAll(entry => TraceableActions.Contains(entry.Act)))
+        if (!entries.TrueForAll(entry => TraceableActions.Contains(entry.Action)))
         {
             return null;
         }

@@ -134,7 +134,7 @@ internal static class LatestDecisions
             db.Decisions.Where(entry => entry.CandidateId == row.Id && entry.Decision == row.Decision)
                 .Where(entry => !db.AuditEntries.Any(undo => undo.AssessmentId == row.AssessmentId
                     && undo.CandidateNumber == null
-                    && (undo.Act == TeamAction.UndidCorrection || undo.Act == TeamAction.UndidTestUpdate)
+                    && (undo.Action == TeamAction.UndidCorrection || undo.Action == TeamAction.UndidTestUpdate)
                     && undo.At == entry.At))
                 .OrderByDescending(entry => entry.Id)
                 .Select(entry => (Guid?)entry.Id)

@@ -333,8 +333,8 @@ public sealed class TeamQuestionStore(
 
         if (step is TeamQuestionStep.Published or TeamQuestionStep.Retired)
         {
-            var act = step == TeamQuestionStep.Published ? TeamAction.PublishedItem : TeamAction.RetiredItem;
-            await work.WriteAuditEntry(act, item.Id, ToTeamQuestion(item)?.Question.Title ?? "");
+            var action = step == TeamQuestionStep.Published ? TeamAction.PublishedItem : TeamAction.RetiredItem;
+            await work.WriteAuditEntry(action, item.Id, ToTeamQuestion(item)?.Question.Title ?? "");
         }
 
         return TeamOutcome.Succeeded;

@@ -27,7 +27,7 @@ internal static partial class AccountEvents
     public static partial void SessionsEnded(this ILogger log, Guid endedBy, Guid account);
 
     [LoggerMessage(LogLevel.Warning, "Operator {By}: {Act} for account {Account}.")]
-    public static partial void UserManaged(this ILogger log, string by, UserAct act, Guid account);
+    public static partial void UserManaged(this ILogger log, string by, UserAction act, Guid account);
 
     [LoggerMessage(LogLevel.Warning, "Account {Account} tried to sign in, but is blocked.")]
     public static partial void SignInBlocked(this ILogger log, Guid account);

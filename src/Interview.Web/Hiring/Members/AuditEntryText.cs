@@ -12,7 +12,7 @@ namespace Interview.Web.Hiring.Members;
 internal static class AuditEntryText
 {
     /// <summary>Describes the action for a team without approval, which never sees publishing or versions.</summary>
-    public static string DescribeWithoutVersions(AuditEntry entry) => entry.Act switch
+    public static string DescribeWithoutVersions(AuditEntry entry) => entry.Action switch
     {
         TeamAction.PublishedItem when entry.Detail.Length > 0 => $"Saved the question “{entry.Detail}”",
         TeamAction.PublishedItem => "Saved a question",
@@ -24,7 +24,7 @@ internal static class AuditEntryText
     };
 
     /// <summary>Describes the action for downloads, whose values call a test an assessment.</summary>
-    public static string DescribeForDownload(AuditEntry entry) => entry.Act switch
+    public static string DescribeForDownload(AuditEntry entry) => entry.Action switch
     {
         TeamAction.GaveAssessments => $"Chose which assessments {DescribeMember(entry)} sees",
         TeamAction.CreatedAssessment when entry.Detail.Length > 0 => $"Created an assessment from {entry.Detail}",
@@ -35,7 +35,7 @@ internal static class AuditEntryText
     };
 
     /// <summary>Describes the action, and the affected member if there is one.</summary>
-    public static string Describe(AuditEntry entry) => entry.Act switch
+    public static string Describe(AuditEntry entry) => entry.Action switch
     {
         TeamAction.CreatedOrganization => "Created the team",
         TeamAction.RenamedOrganization => $"Renamed the team to “{entry.Detail}”",
@@ -110,14 +110,14 @@ internal static class AuditEntryText
     public static string DescribeActor(AuditEntry entry) => entry switch
     {
         { By: { } name } => name,
-        { Act: TeamAction.CompensatedForOutage } => "Automatically",
-        { Act: TeamAction.ResumedAttempt } => "A candidate",
-        { Act: TeamAction.AskedForDeletion or TeamAction.ChoseExtraTime or TeamAction.WithdrewApplication } =>
+        { Action: TeamAction.CompensatedForOutage } => "Automatically",
+        { Action: TeamAction.ResumedAttempt } => "A candidate",
+        { Action: TeamAction.AskedForDeletion or TeamAction.ChoseExtraTime or TeamAction.WithdrewApplication } =>
             "A candidate",
-        { Act: TeamAction.DeletedOnDate } => "Automatically",
-        { Act: TeamAction.RestoredBackup } => "The site's operator",
-        { Act: TeamAction.LostInvitation or TeamAction.LostAttempt or TeamAction.LostAnswers } => "Automatically",
-        { Act: TeamAction.LostChange } => "Unknown",
+        { Action: TeamAction.DeletedOnDate } => "Automatically",
+        { Action: TeamAction.RestoredBackup } => "The site's operator",
+        { Action: TeamAction.LostInvitation or TeamAction.LostAttempt or TeamAction.LostAnswers } => "Automatically",
+        { Action: TeamAction.LostChange } => "Unknown",
         { IsAutomatic: true } => "Automatically",
         _ => "A deleted user",
     };
@@ -141,7 +141,7 @@ internal static class AuditEntryText
     };
 
     /// <summary>Describes a restore and its losses. Otherwise returns null.</summary>
-    private static string? DescribeRestore(AuditEntry entry) => entry.Act switch
+    private static string? DescribeRestore(AuditEntry entry) => entry.Action switch
     {
         TeamAction.RestoredBackup when entry.Detail == "unknown" =>
             "Restored a backup. We can't tell what was lost, and candidates who started after it can start again",
@@ -158,9 +158,9 @@ internal static class AuditEntryText
 
     private static string DescribeLostChange(AuditEntry entry)
     {
-        if (entry.Detail.Split(':', 2) is [var name, var detail] && Enum.TryParse<TeamAction>(name, out var act))
+        if (entry.Detail.Split(':', 2) is [var name, var detail] && Enum.TryParse<TeamAction>(name, out var action))
         {
-            return Describe(entry with { Act = act, Detail = detail });
+            return Describe(entry with { Action = action, Detail = detail });
         }
 
         return "A change";
@@ -169,7 +169,7 @@ internal static class AuditEntryText
     /// <summary>
     /// Describes downloads, deletions, and newer entries that have more detail. Otherwise returns null.
     /// </summary>
-    private static string? DescribeRecordAction(AuditEntry entry) => (entry.Act, entry.Detail) switch
+    private static string? DescribeRecordAction(AuditEntry entry) => (entry.Action, entry.Detail) switch
     {
         (TeamAction.Downloaded, nameof(Download.Results)) => "Downloaded the results",
         (TeamAction.Downloaded, nameof(Download.Table)) => "Downloaded the table of candidates by questions",
@@ -199,7 +199,7 @@ internal static class AuditEntryText
     };
 
     /// <summary>Describes actions on questions, assessments, and candidates.</summary>
-    private static string DescribeHiringAction(AuditEntry entry) => entry.Act switch
+    private static string DescribeHiringAction(AuditEntry entry) => entry.Action switch
     {
         TeamAction.PublishedItem => "Published a question",
         TeamAction.RetiredItem => "Retired a question",
@@ -239,7 +239,7 @@ internal static class AuditEntryText
     };
 
     /// <summary>Describes actions on live interviews. Otherwise returns null.</summary>
-    private static string? DescribeInterviewAction(AuditEntry entry) => entry.Act switch
+    private static string? DescribeInterviewAction(AuditEntry entry) => entry.Action switch
     {
         TeamAction.AddedInterview => "Set up an interview",
         TeamAction.ChangedPanel => $"Changed an interview's panel ({entry.Detail})",
@@ -253,7 +253,7 @@ internal static class AuditEntryText
     };
 
     /// <summary>Describes actions on grades, the passing score, and corrections.</summary>
-    private static string DescribeScoringAction(AuditEntry entry) => entry.Act switch
+    private static string DescribeScoringAction(AuditEntry entry) => entry.Action switch
     {
         TeamAction.MarkedAnswers when entry.Detail.Length > 0 => $"Graded an answer to “{entry.Detail}”",
         TeamAction.MarkedAnswers => "Graded a candidate's answers",
@@ -267,7 +267,7 @@ internal static class AuditEntryText
         TeamAction.CorrectedQuestion => $"Re-scored the question “{entry.Detail}”",
         TeamAction.LeftOutQuestion => $"Excluded the question “{entry.Detail}”",
         TeamAction.UndidCorrection => $"Undid a correction of the question “{entry.Detail}”",
-        _ => entry.Act.ToString(),
+        _ => entry.Action.ToString(),
     };
 
     private static string DescribeMember(AuditEntry entry) => entry.SubjectEmail ?? "a former member";

@@ -228,13 +228,13 @@ internal static class CandidateFileText
     {
         yield return ("Members of the team", $"{file.Recipients.Members} can read it.");
         yield return ("The team's own systems", string.Join(", ", file.Recipients.Systems));
-        foreach (var entry in file.Recipients.Acts)
+        foreach (var entry in file.Recipients.Entries)
         {
             yield return (TimeText.FormatDateTime(entry.At), $"{DescribeDisclosure(entry)}{FormatByline(entry.By)}.");
         }
     }
 
-    private static string DescribeDisclosure(AuditEntry entry) => (entry.Act, entry.Detail) switch
+    private static string DescribeDisclosure(AuditEntry entry) => (entry.Action, entry.Detail) switch
     {
         (TeamAction.SharedReport, "1") => "A link to names and scores was created for 1 day",
         (TeamAction.SharedReport, var days) => $"A link to names and scores was created for {days} days",

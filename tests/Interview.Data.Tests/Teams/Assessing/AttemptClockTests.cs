@@ -96,7 +96,7 @@ public abstract class AttemptClockTests(Database database) : IAsyncLifetime
         await RestoreLog.Add(db, await db.GetServerTime(Cancel) ?? database.Clock.Now);
 
         var outcome = await _attempt.Answers(0, Correct);
-        await db.UserActs.ExecuteDeleteAsync(Cancel); // the other tests share this database
+        await db.UserActions.ExecuteDeleteAsync(Cancel); // the other tests share this database
 
         Assert.Equal(AnswerOutcome.Closed, outcome);
     }

@@ -28,8 +28,8 @@ public abstract class DeletionRequestTests(Database database)
             (candidate.Candidate, "Some Name", assessment, database.Clock.Now),
             (asked.Candidate, asked.Name, asked.Assessment, asked.AskedAt));
         var log = (await database.Audit.ListPage(team.Owner, team.Id, 1, 2, Learner.Cancel))!;
-        Assert.Equal(TeamAction.AskedForDeletion, log[0].Act);
-        Assert.Single(log, entry => entry.Act == TeamAction.AskedForDeletion);
+        Assert.Equal(TeamAction.AskedForDeletion, log[0].Action);
+        Assert.Single(log, entry => entry.Action == TeamAction.AskedForDeletion);
         Assert.Null(log[0].By);
 
         await database.CandidateData.Delete(team.Curator, team.Id, candidate.Candidate, Learner.Cancel);

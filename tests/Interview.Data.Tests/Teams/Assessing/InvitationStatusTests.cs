@@ -66,7 +66,7 @@ public abstract class InvitationStatusTests(Database database)
             [NoticeKinds.Undelivered, NoticeKinds.Expired, NoticeKinds.Withdrew],
             notices.Select(row => row.Kind).Where(kind => NoticeKinds.InvitationProblems.HasFlag(kind)).Order());
         Assert.True(await db.AuditEntries.AnyAsync(
-            row => row.Subject == link.Candidate && row.Act == TeamAction.WithdrewApplication, Cancel));
+            row => row.Subject == link.Candidate && row.Action == TeamAction.WithdrewApplication, Cancel));
     }
 
     [Fact]

@@ -93,7 +93,7 @@ public abstract class InterviewDecisionTests(Database database)
 
         await AssertOwnerIsBlind(earlier, TeamOutcome.ScorecardRequired);
 
-        var entry = (await _test.Log()).First(other => other.Act == TeamAction.DecidedInterview);
+        var entry = (await _test.Log()).First(other => other.Action == TeamAction.DecidedInterview);
         Assert.Equal((null, null), (entry.After, entry.Reason));
     }
 
@@ -219,8 +219,8 @@ public abstract class InterviewDecisionTests(Database database)
         var status = await ReadStatus(_attempt.Candidate);
         Assert.Equal((1, 0), (first, second));
         Assert.Equal((true, false, null), (status.IsTold, status.IsWaiting, status.Sent!.Email));
-        Assert.Contains(await _test.Log(), entry => entry.Act == TeamAction.CopiedDecision);
-        Assert.DoesNotContain(await _test.Log(), entry => entry.Act == TeamAction.SentDecision);
+        Assert.Contains(await _test.Log(), entry => entry.Action == TeamAction.CopiedDecision);
+        Assert.DoesNotContain(await _test.Log(), entry => entry.Action == TeamAction.SentDecision);
     }
 
     [Theory, InlineData(true), InlineData(false)]

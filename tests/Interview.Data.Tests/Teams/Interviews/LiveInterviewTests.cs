@@ -310,7 +310,7 @@ public abstract class LiveInterviewTests(Database database)
     }
 
     private async Task<IEnumerable<TeamAction>> ListActions() =>
-        (await Get<AuditLog>().ListPage(_team.Owner, _team.Id, 1, 100, Cancel))!.Select(entry => entry.Act);
+        (await Get<AuditLog>().ListPage(_team.Owner, _team.Id, 1, 100, Cancel))!.Select(entry => entry.Action);
 
     private async Task<LiveInterview> Read(Guid user) =>
         Assert.Single((await Get<Scorecards>().List(user, _team.Id, new(Set: _set), Cancel))!);

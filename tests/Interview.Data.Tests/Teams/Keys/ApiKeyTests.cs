@@ -66,7 +66,7 @@ public abstract class ApiKeyTests(Database database)
 
         var invited = (await database.Audit.ListPage(team.Owner, team.Id, 2, 1, Learner.Cancel))!.Single();
 
-        Assert.Equal((TeamAction.InvitedCandidates, "API key Some name"), (invited.Act, invited.By));
+        Assert.Equal((TeamAction.InvitedCandidates, "API key Some name"), (invited.Action, invited.By));
     }
 
     [Fact]

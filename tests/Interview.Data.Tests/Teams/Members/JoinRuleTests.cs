@@ -22,7 +22,7 @@ public abstract class JoinRuleTests(Database database)
             [new Membership(team.Id, "Payments", TeamRole.Reviewer)],
             await database.TeamStore.ListForUser(user, Learner.Cancel));
         var entry = (await database.Audit.ListPage(team.Owner, team.Id, 1, 100, Learner.Cancel))!
-            .Single(entry => entry.Act == TeamAction.Joined && entry.Subject == user);
+            .Single(entry => entry.Action == TeamAction.Joined && entry.Subject == user);
         Assert.Equal(company.Domain, entry.Detail);
     }
 

@@ -263,8 +263,8 @@ public abstract class TeamTests(Database database)
         await database.Data.Delete(team.Owner, Learner.Cancel);
         var later = (await database.Audit.ListPage(team.Curator, team.Id, 2, 1, Learner.Cancel))!.Single();
 
-        Assert.Equal((TeamAction.RemovedMember, team.Viewer), (first.Act, first.Subject));
-        Assert.Equal((TeamAction.RenamedOrganization, "Billing"), (second.Act, second.Detail));
+        Assert.Equal((TeamAction.RemovedMember, team.Viewer), (first.Action, first.Subject));
+        Assert.Equal((TeamAction.RenamedOrganization, "Billing"), (second.Action, second.Detail));
         Assert.Equal($"{team.Owner:n}@example.org", second.By);
         Assert.Null(later.By);
     }

@@ -99,7 +99,7 @@ public abstract partial class CandidateMessageTests(Database database)
         await using var db = database.Context();
         Assert.Equal(
             minutes > 30 ? [$"{extra}"] : [],
-            db.AuditEntries.Where(row => row.TeamId == team.Id && row.Act == TeamAction.ChoseExtraTime)
+            db.AuditEntries.Where(row => row.TeamId == team.Id && row.Action == TeamAction.ChoseExtraTime)
                 .Select(row => row.Detail).ToList());
     }
 

@@ -90,7 +90,7 @@ public abstract class LineTests(Database database)
         await round.Estimates(team.Reviewer, 8);
 
         var entry = (await database.Audit.ListPage(team.Owner, team.Id, 1, 1, Learner.Cancel))![0];
-        Assert.Equal((TeamAction.Estimated, "when there were scores to see"), (entry.Act, entry.Detail));
+        Assert.Equal((TeamAction.Estimated, "when there were scores to see"), (entry.Action, entry.Detail));
         Assert.True((await round.Overview()).Scale.FollowsScores);
     }
 

@@ -36,8 +36,9 @@ public abstract class RecordTests(Database database)
                 Reason: "Ann was clear",
             });
         Assert.True(
-            before[1] is { Act: TeamAction.SetExtraTime, Before: "0 minutes", After: "15 minutes", Reason: null });
-        Assert.True(after[0] is { Act: TeamAction.DeletedCandidate, Title: "Senior engineer", Number: 1, Name: null });
+            before[1] is { Action: TeamAction.SetExtraTime, Before: "0 minutes", After: "15 minutes", Reason: null });
+        Assert.True(
+            after[0] is { Action: TeamAction.DeletedCandidate, Title: "Senior engineer", Number: 1, Name: null });
         Assert.Equal(before[0] with { Name = null, Reason = null }, after[1]);
         Assert.Equal(
             2, (await database.Candidates.Find(team.Curator, team.Id, round.Assessment, next, Cancel))!.Number);
@@ -81,7 +82,8 @@ public abstract class RecordTests(Database database)
         await database.CandidateData.DeleteDue(Cancel);
 
         var log = await round.Log();
-        Assert.True(log is [{ Act: TeamAction.DeletedOnDate, Affected: 2 }, { Act: TeamAction.ChangedAssessment }, ..]);
+        Assert.True(
+            log is [{ Action: TeamAction.DeletedOnDate, Affected: 2 }, { Action: TeamAction.ChangedAssessment }, ..]);
         Assert.StartsWith("deleted on ", log[1].Before, StringComparison.Ordinal);
 
         async Task<(int Shown, int Emails)> After(int days)
@@ -146,7 +148,8 @@ public abstract class RecordTests(Database database)
         Assert.True(whole.Answers is [{ Answer: "FTP", SavedAt: not null, Question: (_, "Raft"), Score: (0, 1) }]);
         Assert.True(early is { Answers: [{ Answer: "FTP", Question: null, Score: null }], Decisions: [{ By: null }] });
         Assert.True(late.Answers is [{ Question: ("Which one elects?", "Raft"), Score: (0, 1) }]);
-        Assert.True(late.Recipients is { Members: 4, Acts: [{ Act: TeamAction.DownloadedFile, By: null }, _, _] });
+        Assert.True(
+            late.Recipients is { Members: 4, Entries: [{ Action: TeamAction.DownloadedFile, By: null }, _, _] });
 
         async Task<CandidateFile> Take(FileCopy copy) =>
             (await files.Export(team.Curator, team.Id, attempt.Candidate, copy, round.Later))!;

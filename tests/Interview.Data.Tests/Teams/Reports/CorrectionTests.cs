@@ -122,13 +122,13 @@ public abstract class CorrectionTests(Database database)
         Assert.Equal(TeamOutcome.Succeeded, await round.Applies(request));
         Assert.Equal(TeamOutcome.InvalidCorrection, await round.Applies(request));
         Assert.Equal("0 Open, 1 Open, 0 Decline", await round.Overview());
-        Assert.Equal(TeamAction.CorrectedQuestion, await round.LastAct());
+        Assert.Equal(TeamAction.CorrectedQuestion, await round.LastAction());
 
         await round.Decides(Decision.Open, Decision.Advance);
         Assert.Equal(TeamOutcome.Succeeded, await round.Undoes(1));
         Assert.Equal(TeamOutcome.NotLatestCorrection, await round.Undoes(1));
         Assert.Equal("1 Advance, 0 Open, 0 Decline", await round.Overview());
-        Assert.Equal(TeamAction.UndidCorrection, await round.LastAct());
+        Assert.Equal(TeamAction.UndidCorrection, await round.LastAction());
     }
 
     [Fact]
@@ -279,8 +279,8 @@ public abstract class CorrectionTests(Database database)
                 .OrderBy(candidate => candidate.Number)
                 .Select(candidate => $"{(int)candidate.Points} {candidate.Decision}"));
 
-        public async Task<TeamAction> LastAct() =>
-            (await Database.Audit.ListPage(Team.Owner, Team.Id, 1, 1, Learner.Cancel))![0].Act;
+        public async Task<TeamAction> LastAction() =>
+            (await Database.Audit.ListPage(Team.Owner, Team.Id, 1, 1, Learner.Cancel))![0].Action;
 
         /// <summary>Advances the clock, because IDs are time-ordered, and returns the cancellation token.</summary>
         private CancellationToken Later()

@@ -50,7 +50,7 @@ public abstract class DecisionTests(Database database)
 
         await SetPassingScore(round, 3);
         var entry = (await database.Audit.ListPage(team.Owner, team.Id, 1, 1, round.Later))![0];
-        Assert.Equal((TeamAction.SetPassingScore, "none", "3 of 4 points"), (entry.Act, entry.Before, entry.After));
+        Assert.Equal((TeamAction.SetPassingScore, "none", "3 of 4 points"), (entry.Action, entry.Before, entry.After));
         Assert.Equal(3, (await round.Overview()).Scale.PassingScore);
 
         await SetPassingScore(round, null);

@@ -248,7 +248,7 @@ public abstract class ResultCacheTests(Database database)
 
         await database.CandidateData.Delete(round.Team.Owner, round.Team.Id, attempt.Candidate, Cancel);
         await using var db = database.Context();
-        await db.AuditEntries.Where(row => row.AssessmentId == round.Id && row.Act == TeamAction.DeletedCandidate)
+        await db.AuditEntries.Where(row => row.AssessmentId == round.Id && row.Action == TeamAction.DeletedCandidate)
             .ExecuteDeleteAsync(Cancel);
 
         Assert.Empty((await round.Overview()).Ranking);

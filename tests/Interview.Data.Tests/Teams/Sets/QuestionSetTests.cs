@@ -109,7 +109,7 @@ public abstract class QuestionSetTests(Database database)
         Assert.Equal((questions[0].Id, TeamQuestionState.Draft), (teamQuestion.Question.Id, teamQuestion.State));
         var log = (await database.Audit.ListPage(team.Owner, team.Id, page: 1, size: 50, Learner.Cancel))!;
         Assert.Equal(
-            ["1", "1"], log.Where(entry => entry.Act == TeamAction.ImportedSet).Select(entry => entry.Detail));
+            ["1", "1"], log.Where(entry => entry.Action == TeamAction.ImportedSet).Select(entry => entry.Detail));
 
         Task<TeamResult<TeamQuestionImport>> Save(ImportedSet set, List<Question> added) => imports.Save(
             team.Curator,

@@ -22,7 +22,7 @@ public sealed class UserPageTests(App app) : IClassFixture<App>
         using var device = new PasskeyDevice();
         using var added = await device.Fills(_user, "/account", "create");
 
-        using var blocked = await Press(page, UserAct.Block);
+        using var blocked = await Press(page, UserAction.Block);
         using var wrong = await _user.SignIn(email, "a wrong password");
         using var right = await _user.SignIn(email);
         using var passkey = await device.Fills(_user, "/account/sign-in", "get");
@@ -31,7 +31,7 @@ public sealed class UserPageTests(App app) : IClassFixture<App>
         Assert.Equal("/account/sign-in?refused=blocked&returnUrl=%2Faccount", right.Target());
         Assert.Equal(right.Target(), passkey.Target());
         Assert.False(await RequiringApp.IsSignedIn(_user));
-        using var unblocked = await Press(page, UserAct.Unblock);
+        using var unblocked = await Press(page, UserAction.Unblock);
         using var back = await _user.SignIn(email);
         Assert.Equal("/account", back.Target());
     }
@@ -42,9 +42,9 @@ public sealed class UserPageTests(App app) : IClassFixture<App>
         var (email, page) = await Meet();
         await Command("confirm-user", email);
 
-        using var made = await Press(page, UserAct.MakeOperator);
+        using var made = await Press(page, UserAction.MakeOperator);
         await _user.Page(List);
-        using var removed = await Press(page, UserAct.RemoveOperator);
+        using var removed = await Press(page, UserAction.RemoveOperator);
 
         await _user.Page(List, HttpStatusCode.NotFound);
     }
@@ -79,7 +79,7 @@ public sealed class UserPageTests(App app) : IClassFixture<App>
     {
         var (email, page) = await Meet();
 
-        using var ended = await Press(page, UserAct.SignOut);
+        using var ended = await Press(page, UserAction.SignOut);
 
         var said = (await _operator.Page(ended.Target()!)).QuerySelector("main [role=status]")!.TextContent;
         Assert.Contains($"{email} will be signed out everywhere", said, StringComparison.Ordinal);
@@ -92,8 +92,8 @@ public sealed class UserPageTests(App app) : IClassFixture<App>
         var (email, page) = await Meet();
         var run = await _user.StartQuiz();
 
-        using var file = await Press(page, UserAct.Export);
-        using var unsure = await Press(page, UserAct.Delete);
+        using var file = await Press(page, UserAction.Export);
+        using var unsure = await Press(page, UserAction.Delete);
         Assert.True(await RequiringApp.IsSignedIn(_user));
         using var deleted = await _operator.Submit(page, "form:has([value=Delete])", ("sure", "on"));
 
@@ -135,7 +135,7 @@ public sealed class UserPageTests(App app) : IClassFixture<App>
         using var own = await _user.Post(
             $"{page}/act", ("__RequestVerificationToken", token.GetAttribute("value")!), ("act", "MakeOperator"));
         app.Clock.Offset += TimeSpan.FromMinutes(16);
-        using var late = await Press(page, UserAct.MakeOperator);
+        using var late = await Press(page, UserAction.MakeOperator);
 
         Assert.Equal(HttpStatusCode.NotFound, own.StatusCode);
         Assert.Equal($"/account/sign-in?returnUrl={page}", late.Target());
@@ -156,8 +156,8 @@ public sealed class UserPageTests(App app) : IClassFixture<App>
         Assert.DoesNotContain(email, await Command("users", ""), StringComparison.Ordinal);
     }
 
-    private Task<HttpResponseMessage> Press(string page, UserAct act) =>
-        _operator.Submit(page, $"form:has([value={act}])");
+    private Task<HttpResponseMessage> Press(string page, UserAction action) =>
+        _operator.Submit(page, $"form:has([value={action}])");
 
     /// <summary>Makes an operator and a user, and finds the user's page.</summary>
     private async Task<(string Email, string Page)> Meet()

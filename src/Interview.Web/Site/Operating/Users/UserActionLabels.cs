@@ -6,26 +6,26 @@ namespace Interview.Web.Site.Operating.Users;
 internal static class UserActionLabels
 {
     /// <summary>The text for the account's log.</summary>
-    public static string DescribeAction(UserAct act) => act switch
+    public static string DescribeAction(UserAction action) => action switch
     {
-        UserAct.Add => "Added",
-        UserAct.ConfirmEmail => "Email address confirmed",
-        UserAct.MakeOperator => "Made an operator",
-        UserAct.RemoveOperator => "Removed as an operator",
-        UserAct.Block => "Blocked",
-        UserAct.Unblock => "Unblocked",
-        UserAct.SignOut => "Signed out everywhere",
-        UserAct.Export => "Data exported",
-        UserAct.Delete => "Deleted",
-        UserAct.ResetPassword => "Password reset link created",
-        UserAct.ResetSecondFactor => "Second factor removed",
+        UserAction.Add => "Added",
+        UserAction.ConfirmEmail => "Email address confirmed",
+        UserAction.MakeOperator => "Made an operator",
+        UserAction.RemoveOperator => "Removed as an operator",
+        UserAction.Block => "Blocked",
+        UserAction.Unblock => "Unblocked",
+        UserAction.SignOut => "Signed out everywhere",
+        UserAction.Export => "Data exported",
+        UserAction.Delete => "Deleted",
+        UserAction.ResetPassword => "Password reset link created",
+        UserAction.ResetSecondFactor => "Second factor removed",
         _ => "Merged with another account",
     };
 
     /// <summary>Describes who performed an action on an account.</summary>
-    public static string DescribeActor(UserActEntry entry)
+    public static string DescribeActor(UserActionEntry entry)
     {
-        if (entry.Act == UserAct.Merge)
+        if (entry.Action == UserAction.Merge)
         {
             return "its owner";
         }
@@ -39,16 +39,16 @@ internal static class UserActionLabels
     }
 
     /// <summary>The confirmation for the operator who just took the action.</summary>
-    public static string DescribeOutcome(UserAct act, string name) => act switch
+    public static string DescribeOutcome(UserAction action, string name) => action switch
     {
-        UserAct.MakeOperator => $"{name} is an operator now.",
-        UserAct.RemoveOperator => $"{name} is no longer an operator.",
-        UserAct.Block => $"{name} is blocked, and will be signed out everywhere within a minute.",
-        UserAct.Unblock => $"{name} can sign in again.",
-        UserAct.SignOut => $"{name} will be signed out everywhere within a minute.",
-        UserAct.ResetSecondFactor =>
+        UserAction.MakeOperator => $"{name} is an operator now.",
+        UserAction.RemoveOperator => $"{name} is no longer an operator.",
+        UserAction.Block => $"{name} is blocked, and will be signed out everywhere within a minute.",
+        UserAction.Unblock => $"{name} can sign in again.",
+        UserAction.SignOut => $"{name} will be signed out everywhere within a minute.",
+        UserAction.ResetSecondFactor =>
             $"{name} no longer has a second factor, and will be signed out everywhere within a minute.",
-        UserAct.Delete => $"{name} is deleted, with all of their data.",
-        _ => $"{DescribeAction(act)}.",
+        UserAction.Delete => $"{name} is deleted, with all of their data.",
+        _ => $"{DescribeAction(action)}.",
     };
 }

@@ -22,20 +22,20 @@ public sealed record UserCommand(string Name, string Summary, Func<UserConsole, 
         new("add-user",
             "Creates an account, and prints a link to choose its password.", (users, email) => users.Add(email)),
         CreateForAction(
-            "confirm-user", "Vouches that an account belongs to its email address's owner.", UserAct.ConfirmEmail),
-        CreateForAction("make-operator", "Makes a confirmed account an operator.", UserAct.MakeOperator),
-        CreateForAction("remove-operator", "Makes an operator an ordinary user.", UserAct.RemoveOperator),
-        CreateForAction("block-user", "Signs an account out, and keeps it from signing in.", UserAct.Block),
-        CreateForAction("unblock-user", "Lets a blocked account sign in again.", UserAct.Unblock),
-        CreateForAction("sign-out-user", "Ends all of an account's sessions.", UserAct.SignOut),
-        CreateForAction("export-user", "Prints all of an account's data as JSON.", UserAct.Export),
-        CreateForAction("delete-user", "Deletes an account and all of its data, permanently.", UserAct.Delete),
+            "confirm-user", "Vouches that an account belongs to its email address's owner.", UserAction.ConfirmEmail),
+        CreateForAction("make-operator", "Makes a confirmed account an operator.", UserAction.MakeOperator),
+        CreateForAction("remove-operator", "Makes an operator an ordinary user.", UserAction.RemoveOperator),
+        CreateForAction("block-user", "Signs an account out, and keeps it from signing in.", UserAction.Block),
+        CreateForAction("unblock-user", "Lets a blocked account sign in again.", UserAction.Unblock),
+        CreateForAction("sign-out-user", "Ends all of an account's sessions.", UserAction.SignOut),
+        CreateForAction("export-user", "Prints all of an account's data as JSON.", UserAction.Export),
+        CreateForAction("delete-user", "Deletes an account and all of its data, permanently.", UserAction.Delete),
         CreateForAction(
-            "reset-password", "Prints a link to choose a new password for an account.", UserAct.ResetPassword),
+            "reset-password", "Prints a link to choose a new password for an account.", UserAction.ResetPassword),
         CreateForAction(
             "reset-second-factor",
             "Removes an account's authenticator app and passkeys.",
-            UserAct.ResetSecondFactor),
+            UserAction.ResetSecondFactor),
     ];
 
     /// <summary>Whether the command requires an email address argument.</summary>
@@ -63,6 +63,6 @@ public sealed record UserCommand(string Name, string Summary, Func<UserConsole, 
         return await Work(users, argument ?? "");
     }
 
-    private static UserCommand CreateForAction(string name, string summary, UserAct act) =>
-        new(name, summary, (users, emailOrId) => users.Apply(act, emailOrId));
+    private static UserCommand CreateForAction(string name, string summary, UserAction action) =>
+        new(name, summary, (users, emailOrId) => users.Apply(action, emailOrId));
 }

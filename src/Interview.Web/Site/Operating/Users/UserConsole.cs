@@ -56,7 +56,7 @@ public sealed class UserConsole(
     }
 
     /// <summary>Applies an action to the account with the given email address or ID.</summary>
-    internal async Task<int> Apply(UserAct act, string emailOrId)
+    internal async Task<int> Apply(UserAction action, string emailOrId)
     {
         var account = await FindAccount(emailOrId);
         if (account is null)
@@ -64,30 +64,30 @@ public sealed class UserConsole(
             return await Fail($"No account has the email address {emailOrId}.");
         }
 
-        if (act == UserAct.RemoveOperator && operators.IsConfigured(account))
+        if (action == UserAction.RemoveOperator && operators.IsConfigured(account))
         {
             return await Fail($"Site:Operators names {account.Email}. Remove it from that setting first.");
         }
 
-        var outcome = await operations.Apply(act, account.Id, by: null);
+        var outcome = await operations.Apply(action, account.Id, by: null);
         if (outcome != AccountOutcome.Succeeded)
         {
             return await Fail(DescribeRefusal(outcome, emailOrId));
         }
 
-        switch (act)
+        switch (action)
         {
-            case UserAct.Export:
+            case UserAction.Export:
                 await DataExportEndpoints.WriteJson(services, account.Id, output);
                 return 0;
-            case UserAct.ResetPassword:
+            case UserAction.ResetPassword:
                 return await PrintLink(await services.GetRequiredService<PasswordReset>().CreateResetUrl(account));
-            case UserAct.ResetSecondFactor:
+            case UserAction.ResetSecondFactor:
                 await RemoveSecondFactor(account);
                 break;
         }
 
-        await Print(UserActionLabels.DescribeOutcome(act, emailOrId));
+        await Print(UserActionLabels.DescribeOutcome(action, emailOrId));
         return 0;
     }
 

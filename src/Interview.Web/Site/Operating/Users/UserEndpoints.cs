@@ -19,16 +19,17 @@ internal static class UserEndpoints
     public static string GetUrl(Guid account) => $"{ListUrl}/{account}";
 
     /// <summary>The action that a form names, or null if it has no button.</summary>
-    public static UserAct? ParseAction(string? name)
+    public static UserAction? ParseAction(string? name)
     {
-        if (!Enum.TryParse<UserAct>(name, out var act))
+        if (!Enum.TryParse<UserAction>(name, out var action))
         {
             return null;
         }
 
-        var hasButton = act is UserAct.MakeOperator or UserAct.RemoveOperator or UserAct.Block or UserAct.Unblock
-            or UserAct.SignOut or UserAct.Export or UserAct.Delete;
-        return hasButton ? act : null;
+        var hasButton =
+            action is UserAction.MakeOperator or UserAction.RemoveOperator or UserAction.Block or UserAction.Unblock
+            or UserAction.SignOut or UserAction.Export or UserAction.Delete;
+        return hasButton ? action : null;
     }
 
     private static async Task<IResult> ApplyAction(
@@ -40,7 +41,7 @@ internal static class UserEndpoints
         TimeProvider time,
         HttpContext context)
     {
-        if (!await operators.IsOperator(context.User) || ParseAction(name) is not { } act)
+        if (!await operators.IsOperator(context.User) || ParseAction(name) is not { } action)
         {
             return TypedResults.NotFound();
         }
@@ -50,20 +51,20 @@ internal static class UserEndpoints
             return TypedResults.LocalRedirect($"/account/sign-in?returnUrl={GetUrl(id)}");
         }
 
-        if (act == UserAct.Delete && sure is null)
+        if (action == UserAction.Delete && sure is null)
         {
             return TypedResults.LocalRedirect(GetUrl(id));
         }
 
         // A failure needs no message: the user's page shows a deletion, and has no button to lock yourself out.
-        var outcome = await users.Apply(act, id, context.User.GetVisitorId());
+        var outcome = await users.Apply(action, id, context.User.GetVisitorId());
         if (outcome != AccountOutcome.Succeeded)
         {
             return TypedResults.LocalRedirect(GetUrl(id));
         }
 
-        return act == UserAct.Export
+        return action == UserAction.Export
             ? DataExportEndpoints.ExportJson(context, id)
-            : TypedResults.LocalRedirect($"{GetUrl(id)}?done={act}");
+            : TypedResults.LocalRedirect($"{GetUrl(id)}?done={action}");
     }
 }

@@ -10,7 +10,7 @@ using Microsoft.EntityFrameworkCore.Query;
 namespace Interview.Data.Accounts;
 
 /// <summary>Performs operator actions on accounts, and logs each action in the same transaction.</summary>
-public sealed class UserActs(ITransactionRunner transactions, TimeProvider time)
+public sealed class UserActions(ITransactionRunner transactions, TimeProvider time)
 {
     /// <summary>Creates an account with a confirmed address, and with no way to sign in yet.</summary>
     /// <param name="by">The operator; null for a command on the server.</param>
@@ -37,7 +37,7 @@ public sealed class UserActs(ITransactionRunner transactions, TimeProvider time)
                 SecurityStamp = CreateStamp(),
                 LockoutEnabled = true,
             });
-            await WriteAuditEntry(db, UserAct.Add, id, by, now);
+            await WriteAuditEntry(db, UserAction.Add, id, by, now);
             return id;
         },
         cancel);
@@ -47,42 +47,44 @@ public sealed class UserActs(ITransactionRunner transactions, TimeProvider time)
     /// </summary>
     /// <param name="by">The operator; null for a command on the server.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<AccountOutcome> Perform(UserAct act, Guid account, Guid? by, CancellationToken cancel = default) =>
+    public Task<AccountOutcome> Perform(
+        UserAction action, Guid account, Guid? by, CancellationToken cancel = default) =>
         transactions.Run(async db =>
         {
             await db.LockUser(account);
-            var removesAccess = act is UserAct.Block or UserAct.Delete or UserAct.RemoveOperator;
+            var removesAccess = action is UserAction.Block or UserAction.Delete or UserAction.RemoveOperator;
             if (by == account && removesAccess)
             {
                 return AccountOutcome.SelfLockout;
             }
 
-            if (FindRefusal(act, await db.Accounts.SingleOrDefaultAsync(row => row.Id == account)) is { } refusal)
+            if (FindRefusal(action, await db.Accounts.SingleOrDefaultAsync(row => row.Id == account)) is { } refusal)
             {
                 return refusal;
             }
 
             // It isn't in Apply, which a restore repeats on an account that may have had another address.
-            if (act == UserAct.ConfirmEmail)
+            if (action == UserAction.ConfirmEmail)
             {
                 await Update(db, account, row => row.SetProperty(user => user.EmailConfirmed, true));
             }
 
             var now = time.GetNow();
-            await Apply(db, act, account, now);
-            await WriteAuditEntry(db, act, account, by, now);
+            await Apply(db, action, account, now);
+            await WriteAuditEntry(db, action, account, by, now);
             return AccountOutcome.Succeeded;
         }, cancel);
 
     /// <summary>Applies an action without validating it or writing an audit entry.</summary>
-    internal static Task Apply(InterviewDb db, UserAct act, Guid account, DateTimeOffset now) => act switch
+    internal static Task Apply(InterviewDb db, UserAction action, Guid account, DateTimeOffset now) => action switch
     {
-        UserAct.MakeOperator => Update(db, account, row => row.SetProperty(user => user.IsOperator, true)),
-        UserAct.RemoveOperator => Update(db, account, row => row.SetProperty(user => user.IsOperator, false)),
-        UserAct.Block => Block(db, account, now),
-        UserAct.Unblock => Update(db, account, row => row.SetProperty(user => user.BlockedAt, (DateTimeOffset?)null)),
-        UserAct.SignOut => SignOut(db, account),
-        UserAct.Delete => Delete(db, account, now),
+        UserAction.MakeOperator => Update(db, account, row => row.SetProperty(user => user.IsOperator, true)),
+        UserAction.RemoveOperator => Update(db, account, row => row.SetProperty(user => user.IsOperator, false)),
+        UserAction.Block => Block(db, account, now),
+        UserAction.Unblock =>
+            Update(db, account, row => row.SetProperty(user => user.BlockedAt, (DateTimeOffset?)null)),
+        UserAction.SignOut => SignOut(db, account),
+        UserAction.Delete => Delete(db, account, now),
         _ => Task.CompletedTask,
     };
 
@@ -104,10 +106,10 @@ public sealed class UserActs(ITransactionRunner transactions, TimeProvider time)
         return Update(db, account, row => row.SetProperty(item => item.SecurityStamp, stamp));
     }
 
-    internal static Task WriteAuditEntry(InterviewDb db, UserAct act, Guid account, Guid? by, DateTimeOffset now)
+    internal static Task WriteAuditEntry(InterviewDb db, UserAction action, Guid account, Guid? by, DateTimeOffset now)
     {
-        db.UserActs.Add(
-            new UserActRow { Id = Guid.CreateVersion7(now), At = now, By = by, Subject = account, Act = act });
+        db.UserActions.Add(
+            new UserActionRow { Id = Guid.CreateVersion7(now), At = now, By = by, Subject = account, Action = action });
         return db.SaveChangesAsync();
     }
 
@@ -119,11 +121,11 @@ public sealed class UserActs(ITransactionRunner transactions, TimeProvider time)
         await LearnerTables.Delete(db, user, now);
     }
 
-    private static AccountOutcome? FindRefusal(UserAct act, Account? account) => (act, account) switch
+    private static AccountOutcome? FindRefusal(UserAction action, Account? account) => (action, account) switch
     {
         (_, null) => AccountOutcome.NotFound,
-        (UserAct.MakeOperator or UserAct.ConfirmEmail, { Email: null }) => AccountOutcome.NoEmail,
-        (UserAct.MakeOperator, { EmailConfirmed: false }) => AccountOutcome.UnconfirmedEmail,
+        (UserAction.MakeOperator or UserAction.ConfirmEmail, { Email: null }) => AccountOutcome.NoEmail,
+        (UserAction.MakeOperator, { EmailConfirmed: false }) => AccountOutcome.UnconfirmedEmail,
         _ => null,
     };
 

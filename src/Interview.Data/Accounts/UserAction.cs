@@ -1,7 +1,7 @@
 namespace Interview.Data.Accounts;
 
 /// <summary>An administrative action on an account. The member names are persisted.</summary>
-public enum UserAct
+public enum UserAction
 {
     /// <summary>The account was created on a user's behalf.</summary>
     Add,

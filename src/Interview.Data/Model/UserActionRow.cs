@@ -5,7 +5,7 @@ namespace Interview.Data.Model;
 
 /// <summary>An entry in an account's audit log. It outlives the account and contains only IDs.</summary>
 [Table("user_acts")]
-internal sealed class UserActRow
+internal sealed class UserActionRow
 {
     /// <summary>A time-ordered ID.</summary>
     public required Guid Id { get; init; }
@@ -19,5 +19,5 @@ internal sealed class UserActRow
     public required Guid Subject { get; init; }
 
     [Column("act")]
-    public required UserAct Act { get; init; }
+    public required UserAction Action { get; init; }
 }
