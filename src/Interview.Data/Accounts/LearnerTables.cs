@@ -63,9 +63,9 @@ internal static class LearnerTables
                 row.Ticks,
                 row.IsStopped,
             }),
-        new LearnerTable<KeptItemRow>(
+        new LearnerTable<SavedItemRow>(
             "bookmarks and notes",
-            (db, learner) => db.KeptItems.Where(row => row.UserId == learner),
+            (db, learner) => db.SavedItems.Where(row => row.UserId == learner),
             row => new { row.Item, row.IsBookmarked, row.IsRead, row.Note, row.ChangedAt }),
         new LearnerTable<DraftRow>(
             "drafts",

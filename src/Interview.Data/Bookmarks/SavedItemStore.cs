@@ -27,13 +27,13 @@ public sealed class SavedItemStore(
     private readonly MemoryCache _cache = new(new MemoryCacheOptions { SizeLimit = MaxCachedItems });
 
     private readonly Func<InterviewDb, Guid, string, Task<SavedItem?>> _findQuery = EF.CompileAsyncQuery(
-        (InterviewDb db, Guid user, string item) => db.KeptItems
+        (InterviewDb db, Guid user, string item) => db.SavedItems
             .Where(row => row.UserId == user && row.Item == item)
             .Select(row => new SavedItem(row.Item, row.IsBookmarked, row.IsRead, row.Note != null))
             .FirstOrDefault());
 
     private readonly Func<InterviewDb, Guid, IAsyncEnumerable<SavedItem>> _listQuery = EF.CompileAsyncQuery(
-        (InterviewDb db, Guid user) => db.KeptItems
+        (InterviewDb db, Guid user) => db.SavedItems
             .Where(row => row.UserId == user)
             .OrderByDescending(row => row.ChangedAt)
             .Select(row => new SavedItem(row.Item, row.IsBookmarked, row.IsRead, row.Note != null)));
@@ -76,7 +76,7 @@ public sealed class SavedItemStore(
         Guid user, CancellationToken cancel = default)
     {
         await using var db = await contexts.CreateDbContextAsync(cancel);
-        return await db.KeptItems.Where(row => row.UserId == user && row.IsRead)
+        return await db.SavedItems.Where(row => row.UserId == user && row.IsRead)
             .Select(row => new { row.Item, row.ChangedAt })
             .ToDictionaryAsync(row => row.Item, row => row.ChangedAt, StringComparer.Ordinal, cancel);
     }
@@ -91,7 +91,7 @@ public sealed class SavedItemStore(
         Guid user, IReadOnlyCollection<string> items, CancellationToken cancel = default)
     {
         await using var db = await contexts.CreateDbContextAsync(cancel);
-        return await db.KeptItems
+        return await db.SavedItems
             .Where(row => row.UserId == user && items.Contains(row.Item) && row.Note != null)
             .ToDictionaryAsync(row => row.Item, row => row.Note!, StringComparer.Ordinal, cancel);
     }
@@ -115,7 +115,8 @@ public sealed class SavedItemStore(
         transactions.Run(
             async db =>
             {
-                var read = await db.KeptItems.Where(row => row.UserId == user && row.IsRead && items.Contains(row.Item))
+                var read = await db.SavedItems.Where(
+                    row => row.UserId == user && row.IsRead && items.Contains(row.Item))
                     .Select(row => row.Item)
                     .ToListAsync();
                 var unread = items.Except(read, StringComparer.Ordinal).ToList();
@@ -132,7 +133,7 @@ public sealed class SavedItemStore(
         transactions.Run(
             async db =>
             {
-                var saved = await db.KeptItems.Where(row => row.UserId == user && row.Item == item)
+                var saved = await db.SavedItems.Where(row => row.UserId == user && row.Item == item)
                     .Select(row => row.Note)
                     .SingleOrDefaultAsync();
                 if (note.Length > GetMaxNoteLength(saved))
@@ -160,8 +161,8 @@ public sealed class SavedItemStore(
     internal static async Task Merge(InterviewDb db, Guid visitor, Guid account)
     {
         db.MarkLearnerChanged(account);
-        var accountRows = db.KeptItems.Where(row => row.UserId == account);
-        var conflicts = db.KeptItems.Where(
+        var accountRows = db.SavedItems.Where(row => row.UserId == account);
+        var conflicts = db.SavedItems.Where(
             row => row.UserId == visitor && accountRows.Select(accountRow => accountRow.Item).Contains(row.Item));
         foreach (var visitorRow in await conflicts.ToListAsync())
         {
@@ -178,7 +179,7 @@ public sealed class SavedItemStore(
     }
 
     /// <summary>Deletes those of the rows that have no bookmark, read mark, or note left.</summary>
-    internal static Task<int> DeleteEmpty(IQueryable<KeptItemRow> rows) =>
+    internal static Task<int> DeleteEmpty(IQueryable<SavedItemRow> rows) =>
         rows.Where(row => !row.IsBookmarked && !row.IsRead && row.Note == null).ExecuteDeleteAsync();
 
     private static string? MergeNotes(string? accountNote, string? visitorNote)
@@ -200,15 +201,15 @@ public sealed class SavedItemStore(
         [.. await queries.Run(async db => await _listQuery(db, user).ToListAsync(cancel))];
 
     private async Task<int> Change(
-        InterviewDb db, Guid user, IReadOnlyCollection<string> items, Action<UpdateSettersBuilder<KeptItemRow>> change)
+        InterviewDb db, Guid user, IReadOnlyCollection<string> items, Action<UpdateSettersBuilder<SavedItemRow>> change)
     {
         // Another device may update the same item concurrently.
         await db.LockUser(user);
         var now = time.GetNow();
-        var rows = db.KeptItems.Where(row => row.UserId == user && items.Contains(row.Item));
+        var rows = db.SavedItems.Where(row => row.UserId == user && items.Contains(row.Item));
         var known = await rows.Select(row => row.Item).ToListAsync();
-        db.KeptItems.AddRange(items.Except(known, StringComparer.Ordinal)
-            .Select(item => new KeptItemRow { UserId = user, Item = item, ChangedAt = now }));
+        db.SavedItems.AddRange(items.Except(known, StringComparer.Ordinal)
+            .Select(item => new SavedItemRow { UserId = user, Item = item, ChangedAt = now }));
         await db.SaveChangesAsync();
         await rows.ExecuteUpdateAsync(setters =>
         {

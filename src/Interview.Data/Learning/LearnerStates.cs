@@ -28,7 +28,7 @@ public sealed class LearnerStates(IQueryRunner queries, TimeProvider time)
                 AnswerRevision = new AnswerRevision(row.CreatedAt, row.AnswerRevision),
                 LastAnswerAt = db.Attempts.Where(attempt => attempt.UserId == user)
                     .Max(attempt => (DateTimeOffset?)attempt.At),
-                HasSavedItems = db.KeptItems.Any(item => item.UserId == user),
+                HasSavedItems = db.SavedItems.Any(item => item.UserId == user),
                 HasTakes = db.Takes.Any(take => take.UserId == user),
                 HasOwnQuestions = db.OwnQuestions.Any(own => own.OwnerKind == OwnerKind.Learner && own.OwnerId == user),
                 HasUnfinishedSession = db.Sessions.Any(session => session.UserId == user && session.FinishedAt == null),

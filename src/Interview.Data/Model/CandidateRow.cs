@@ -71,16 +71,16 @@ internal sealed record CandidateRow
     /// <summary>The applicant tracking system's callback URL, if it provided one.</summary>
     public string? TrackerAddress { get; init; }
 
-    /// <summary>When the result may have diverged from <see cref="ToldResult"/>, or null once checked.</summary>
+    /// <summary>When the result may have diverged from <see cref="NotifiedResult"/>, or null once checked.</summary>
     public DateTimeOffset? ResultDueAt { get; init; }
 
     /// <summary>The final score last published to external systems, if any.</summary>
     [Column("told_result")]
-    public string? ToldResult { get; init; }
+    public string? NotifiedResult { get; init; }
 
     /// <summary>The group that the applicant tracking system was last told, if any.</summary>
     [Column("told_group")]
-    public ScoreGroup? ToldGroup { get; init; }
+    public ScoreGroup? NotifiedGroup { get; init; }
 
     /// <summary>Whether the candidate answered the demographic questions. Only aggregate counts are stored.</summary>
     public bool HasAnsweredGroups { get; init; }

@@ -43,7 +43,7 @@ internal static class IntegrationTables
     private static void ConfigureCandidates(ModelBuilder model) => model.Entity<CandidateRow>(candidates =>
     {
         candidates.Property(candidate => candidate.Tracker).HasConversion<string>();
-        candidates.Property(candidate => candidate.ToldGroup).HasConversion<string>();
+        candidates.Property(candidate => candidate.NotifiedGroup).HasConversion<string>();
         candidates.HasIndex(candidate => candidate.ResultDueAt).HasFilter("result_due_at IS NOT NULL");
     });
 }

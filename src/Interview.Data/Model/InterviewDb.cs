@@ -26,7 +26,7 @@ public abstract class InterviewDb(DbContextOptions options) : DbContext(options)
 
     internal DbSet<StudyPlanRow> StudyPlans => Set<StudyPlanRow>();
 
-    internal DbSet<KeptItemRow> KeptItems => Set<KeptItemRow>();
+    internal DbSet<SavedItemRow> SavedItems => Set<SavedItemRow>();
 
     internal DbSet<DraftRow> Drafts => Set<DraftRow>();
 
@@ -219,7 +219,7 @@ public abstract class InterviewDb(DbContextOptions options) : DbContext(options)
         ConfigureKeys(modelBuilder.Entity<SessionItemRow>());
         ConfigureKeys(modelBuilder.Entity<AttemptRow>());
         ConfigureKeys(modelBuilder.Entity<SettingsRow>(), modelBuilder.Entity<ChosenModelRow>());
-        ConfigureKeys(modelBuilder.Entity<KeptItemRow>());
+        ConfigureKeys(modelBuilder.Entity<SavedItemRow>());
         ConfigureKeys(modelBuilder.Entity<DraftRow>());
         ConfigureKeys(modelBuilder.Entity<OwnQuestionRow>());
         ConfigureKeys(modelBuilder.Entity<OwnPictureRow>());
@@ -337,7 +337,7 @@ public abstract class InterviewDb(DbContextOptions options) : DbContext(options)
         settings.HasIndex(row => row.RemindedAt).HasFilter("emails_reviews");
     }
 
-    private static void ConfigureKeys(EntityTypeBuilder<KeptItemRow> items)
+    private static void ConfigureKeys(EntityTypeBuilder<SavedItemRow> items)
     {
         items.HasKey(item => new { item.UserId, item.Item });
         items.HasOne<UserRow>().WithMany().HasForeignKey(item => item.UserId).OnDelete(DeleteBehavior.Restrict);

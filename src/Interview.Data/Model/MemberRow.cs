@@ -24,5 +24,5 @@ internal sealed class MemberRow
 
     /// <summary>When the member was last sent a notification email, or null if never.</summary>
     [Column("told_at")]
-    public DateTimeOffset? ToldAt { get; init; }
+    public DateTimeOffset? NotifiedAt { get; init; }
 }

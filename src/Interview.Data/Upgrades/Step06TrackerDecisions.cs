@@ -40,7 +40,7 @@ internal sealed class Step06TrackerDecisions(TimeProvider time, ILogger<Step06Tr
             .Select(row => new { row.Body, row.CreatedAt })
             .ToListAsync(cancel);
         var toldAt = deliveries.ToLookup(row => WebhookEvents.ParseData(row.Body).CandidateId, row => row.CreatedAt);
-        var tracked = work.QueryTeamCandidates().Where(row => row.Tracker != null && row.ToldResult != null);
+        var tracked = work.QueryTeamCandidates().Where(row => row.Tracker != null && row.NotifiedResult != null);
         foreach (var (record, latest) in await LatestDecisions.Load(work, tracked, cancel))
         {
             var isRecent = decidedAt.TryGetValue(latest.InterviewId.GetValueOrDefault(), out var at);

@@ -17,7 +17,7 @@ internal sealed class Step07TrackerGroups(TimeProvider time) : IUpgradeStep
             .Where(row => row.PassingScore != null || db.Estimates.Any(estimate => estimate.AssessmentId == row.Id))
             .Select(row => row.Id);
         var unknown = db.Candidates
-            .Where(row => row.Tracker != null && row.ToldResult != null && row.ToldGroup == null)
+            .Where(row => row.Tracker != null && row.NotifiedResult != null && row.NotifiedGroup == null)
             .Where(row => row.IsFinished && row.ResultDueAt == null && row.Decision == Decision.Open)
             .Where(row => withPassingScore.Contains(row.AssessmentId));
         return InvitationStore.SetResultDue(unknown, time.GetNow());

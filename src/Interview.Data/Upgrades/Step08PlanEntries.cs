@@ -40,12 +40,12 @@ internal sealed class Step08PlanEntries(ILogger<Step08PlanEntries> log, Question
             return;
         }
 
-        var saved = db.KeptItems.Where(row => row.UserId == user && items.Contains(row.Item));
+        var saved = db.SavedItems.Where(row => row.UserId == user && items.Contains(row.Item));
         await saved.Where(row => !row.IsRead)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.IsRead, true), cancel);
         var missing = items.Except(await saved.Select(row => row.Item).ToListAsync(cancel), StringComparer.Ordinal);
-        db.KeptItems.AddRange(missing.Select(item =>
-            new KeptItemRow { UserId = user, Item = item, IsRead = true, ChangedAt = readings[item].Max() }));
+        db.SavedItems.AddRange(missing.Select(item =>
+            new SavedItemRow { UserId = user, Item = item, IsRead = true, ChangedAt = readings[item].Max() }));
     }
 
     private async Task Convert(InterviewDb db, Guid user, CancellationToken cancel)

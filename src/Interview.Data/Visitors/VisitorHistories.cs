@@ -74,7 +74,7 @@ public sealed class VisitorHistories(
             || db.ShortMocks.Any(row => row.UserId == user.Id)
             || db.Takes.Any(row => row.UserId == user.Id)
             || db.StudyPlans.Any(row => row.UserId == user.Id)
-            || db.KeptItems.Any(row => row.UserId == user.Id)
+            || db.SavedItems.Any(row => row.UserId == user.Id)
             || db.OwnQuestions.Any(row => row.OwnerId == user.Id));
 
     private static Task<DateTimeOffset> GetLastActivity(InterviewDb db, Guid user, CancellationToken cancel) =>
@@ -84,7 +84,7 @@ public sealed class VisitorHistories(
             .Concat(db.ShortMocks.Where(row => row.UserId == user).Select(row => row.ChangedAt))
             .Concat(db.Takes.Where(row => row.UserId == user).Select(row => row.At))
             .Concat(db.StudyPlans.Where(row => row.UserId == user).Select(row => row.StartedAt))
-            .Concat(db.KeptItems.Where(row => row.UserId == user).Select(row => row.ChangedAt))
+            .Concat(db.SavedItems.Where(row => row.UserId == user).Select(row => row.ChangedAt))
             .Concat(db.OwnQuestions.Where(row => row.OwnerId == user).Select(row => row.ChangedAt))
             .OrderByDescending(time => time)
             .FirstAsync(cancel);

@@ -92,9 +92,9 @@ public sealed class PostgreSqlBackupTests(PostgreSqlDatabase database, OwnServer
         Assert.StartsWith("pg_restore failed", refusal.Message, StringComparison.Ordinal);
         await using var source = database.Context();
         await using var restored = BackupProvider.Create(target).Open();
-        var note = (await source.KeptItems.SingleAsync(Learner.Cancel)).Note;
+        var note = (await source.SavedItems.SingleAsync(Learner.Cancel)).Note;
         Assert.Contains("😀", note, StringComparison.Ordinal);
-        Assert.Equal(note, (await restored.KeptItems.SingleAsync(Learner.Cancel)).Note);
+        Assert.Equal(note, (await restored.SavedItems.SingleAsync(Learner.Cancel)).Note);
     }
 
     [Fact]

@@ -66,7 +66,7 @@ public abstract partial class RestoreTests
         Assert.Empty(result.Warnings);
         await using var db = database.Context();
         Assert.False(await db.MockPapers.AnyAsync(row => row.Text == "Hesitant", Cancel));
-        var items = await db.KeptItems.OrderBy(row => row.Item).ToListAsync(Cancel);
+        var items = await db.SavedItems.OrderBy(row => row.Item).ToListAsync(Cancel);
         Assert.Equal([(false, "Kept"), (true, null)], items.Select(row => (row.IsBookmarked, row.Note)));
         Assert.Empty((await database.Drafts.Find(user, "form", Cancel)).Text);
         Assert.Equal([kept], await database.Own.ListForUser(user, Cancel));
@@ -117,7 +117,7 @@ public abstract partial class RestoreTests
         await Restore(backup);
 
         await using var db = database.Context();
-        Assert.Equal(["Kept"], await db.KeptItems.Select(row => row.Note).ToListAsync(Cancel));
+        Assert.Equal(["Kept"], await db.SavedItems.Select(row => row.Note).ToListAsync(Cancel));
     }
 
     [Fact]

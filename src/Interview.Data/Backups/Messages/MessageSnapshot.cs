@@ -17,7 +17,7 @@ internal sealed class MessageSnapshot
     private const int InterviewMessageDataFormat = 7;
 
     /// <summary>The first data format that records which group a tracking system was told.</summary>
-    private const int ToldGroupDataFormat = 9;
+    private const int NotifiedGroupDataFormat = 9;
 
     /// <summary>Stands for a database that's gone, damaged, or another site's.</summary>
     public static MessageSnapshot Unknown { get; } = new();
@@ -34,7 +34,7 @@ internal sealed class MessageSnapshot
     public Dictionary<Guid, ToldDecision.Stage> Decisions { get; private init; } = [];
 
     /// <summary>The groups that tracking systems show, by candidate.</summary>
-    public Dictionary<Guid, ScoreGroup?> ToldGroups { get; private init; } = [];
+    public Dictionary<Guid, ScoreGroup?> NotifiedGroups { get; private init; } = [];
 
     public Dictionary<Guid, Assessment> Assessments { get; private init; } = [];
 
@@ -60,7 +60,7 @@ internal sealed class MessageSnapshot
                 .ToDictionaryAsync(row => row.Id, row => new Delivery(row, WebhookEvents.ParseData(row.Body))),
             Candidates = await QueryCandidates(old).ToDictionaryAsync(candidate => candidate.Id),
             Decisions = decisions,
-            ToldGroups = await old.HasDataFormat(ToldGroupDataFormat) ? await ReadToldGroups(old) : [],
+            NotifiedGroups = await old.HasDataFormat(NotifiedGroupDataFormat) ? await ReadNotifiedGroups(old) : [],
             Assessments = await old.Assessments
                 .Select(row => new Assessment(row.Id, row.IsClosed, row.Terms.Reminds, row.DeletionWarnedOf))
                 .ToDictionaryAsync(assessment => assessment.Id),
@@ -73,13 +73,13 @@ internal sealed class MessageSnapshot
         };
     }
 
-    private static Task<Dictionary<Guid, ScoreGroup?>> ReadToldGroups(InterviewDb db) => db.Candidates
-        .Where(row => row.Tracker != null && row.ToldResult != null)
-        .Select(row => new { row.Id, row.ToldGroup })
-        .ToDictionaryAsync(row => row.Id, row => row.ToldGroup);
+    private static Task<Dictionary<Guid, ScoreGroup?>> ReadNotifiedGroups(InterviewDb db) => db.Candidates
+        .Where(row => row.Tracker != null && row.NotifiedResult != null)
+        .Select(row => new { row.Id, row.NotifiedGroup })
+        .ToDictionaryAsync(row => row.Id, row => row.NotifiedGroup);
 
     private static IQueryable<Candidate> QueryCandidates(InterviewDb db) => db.Candidates.Select(row =>
-        new Candidate(row.Id, row.KeyHash, row.EmailState, row.PublishedStatus, row.ToldResult)
+        new Candidate(row.Id, row.KeyHash, row.EmailState, row.PublishedStatus, row.NotifiedResult)
         {
             Email = row.Email,
             FinishedSession = row.IsFinished ? row.SessionId : null,
@@ -95,7 +95,7 @@ internal sealed class MessageSnapshot
     internal sealed record Delivery(DeliveryRow Row, WebhookData Data);
 
     internal sealed record Candidate(
-        Guid Id, string? KeyHash, EmailState? EmailState, InvitationStatus? PublishedStatus, string? ToldResult)
+        Guid Id, string? KeyHash, EmailState? EmailState, InvitationStatus? PublishedStatus, string? NotifiedResult)
     {
         public required string? Email { get; init; }
 

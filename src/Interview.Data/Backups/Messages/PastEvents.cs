@@ -18,7 +18,7 @@ internal sealed class PastEvents(InterviewDb db, MessageSnapshot old, DateTimeOf
         await PublishFinishedAttempts();
         await PublishClosedAssessments();
         await PublishResults();
-        await CopyToldGroups();
+        await CopyNotifiedGroups();
         await PublishStatuses();
     }
 
@@ -56,28 +56,29 @@ internal sealed class PastEvents(InterviewDb db, MessageSnapshot old, DateTimeOf
         foreach (var row in await db.Candidates.Where(row => row.IsFinished && row.ResultDueAt != null).ToListAsync())
         {
             var query = db.Candidates.Where(other => other.Id == row.Id);
-            var type = row.ToldResult is null ? WebhookEvents.ResultFinal : WebhookEvents.ResultCorrected;
+            var type = row.NotifiedResult is null ? WebhookEvents.ResultFinal : WebhookEvents.ResultCorrected;
             if (!old.Candidates.TryGetValue(row.Id, out var latest))
             {
                 await InvitationStore.SetResultDue(query, FinalResultPublisher.PossiblyPublished);
 
                 // Only a candidate with a published result has events for a tracking system.
-                await WebhookEvents.Publish(db, type, row with { ToldResult = row.ToldResult ?? "" }, now);
+                await WebhookEvents.Publish(db, type, row with { NotifiedResult = row.NotifiedResult ?? "" }, now);
             }
-            else if (latest.FinishedSession == row.SessionId && latest is { ToldResult: { } told, IsResultDue: false })
+            else if (latest.FinishedSession == row.SessionId
+                && latest is { NotifiedResult: { } told, IsResultDue: false })
             {
                 // The backup may lack answers, and its score must not replace the one that was published.
                 await InvitationStore.SetResultDue(query, dueAt: null);
                 await InvitationStore.SetPublishedResult(query, told);
-                await WebhookEvents.Publish(db, type, row with { ToldResult = told }, now);
+                await WebhookEvents.Publish(db, type, row with { NotifiedResult = told }, now);
             }
         }
     }
 
     /// <summary>Otherwise, the next change to a test would tell tracking systems the same groups again.</summary>
-    private async Task CopyToldGroups()
+    private async Task CopyNotifiedGroups()
     {
-        foreach (var told in old.ToldGroups.GroupBy(candidate => candidate.Value, candidate => candidate.Key))
+        foreach (var told in old.NotifiedGroups.GroupBy(candidate => candidate.Value, candidate => candidate.Key))
         {
             foreach (var ids in told.Chunk(1000))
             {

@@ -94,7 +94,7 @@ internal static class DeletedRows
 
     private static async Task<bool> ClearSavedItem(InterviewDb db, DeletionRow deletion)
     {
-        var item = db.KeptItems.Where(row => row.UserId == deletion.Subject && row.Item == deletion.Item);
+        var item = db.SavedItems.Where(row => row.UserId == deletion.Subject && row.Item == deletion.Item);
         int cleared;
         if (deletion.Kind == DeletionKind.Note)
         {

@@ -47,10 +47,10 @@ internal static partial class InvitationStore
         rows.ExecuteUpdateAsync(set => set.SetProperty(row => row.ResultDueAt, dueAt));
 
     public static Task<int> SetPublishedResult(IQueryable<CandidateRow> rows, string result) =>
-        rows.ExecuteUpdateAsync(set => set.SetProperty(row => row.ToldResult, result));
+        rows.ExecuteUpdateAsync(set => set.SetProperty(row => row.NotifiedResult, result));
 
     public static Task<int> SetPublishedGroup(IQueryable<CandidateRow> rows, ScoreGroup? group) =>
-        rows.ExecuteUpdateAsync(set => set.SetProperty(row => row.ToldGroup, group));
+        rows.ExecuteUpdateAsync(set => set.SetProperty(row => row.NotifiedGroup, group));
 
     public static Task<int> SetDecisionEmailState(IQueryable<CandidateRow> rows, EmailState state) =>
         rows.ExecuteUpdateAsync(set => set.SetProperty(row => row.DecisionEmailState, state));

@@ -197,7 +197,7 @@ internal static partial class InvitationStore
     private static bool HasNewStatus(Invitation before, CandidateRow after)
     {
         // After an upgrade, don't publish old invitations' existing statuses, unless a tracking system is waiting.
-        var isTrackerWaiting = after is { Tracker: not null, ToldResult: null };
+        var isTrackerWaiting = after is { Tracker: not null, NotifiedResult: null };
         var isBackfill =
             before.Row.PublishedStatus is null && after.PublishedStatus == before.Status && !isTrackerWaiting;
         return after.PublishedStatus != before.Row.PublishedStatus && !after.IsColleague && !isBackfill;

@@ -34,7 +34,7 @@ public sealed class NotificationDigests(
         {
             var notices = await QueryNotices(db, teamId, user).OrderBy(row => row.Id).ToListAsync(cancel);
             var lastSentAt = await db.Members.Where(row => row.TeamId == teamId && row.UserId == user)
-                .Select(row => row.ToldAt).SingleOrDefaultAsync(cancel);
+                .Select(row => row.NotifiedAt).SingleOrDefaultAsync(cancel);
 
             // Recheck the due time, because a notice may have been added concurrently with the last email.
             if (notices.Exists(notice => TeamNotifications.ComputeDueTime(notice.Kind, lastSentAt, now) <= now))
@@ -85,7 +85,7 @@ public sealed class NotificationDigests(
 
             // Lock the member's row, so that if two servers race, the second finds nothing to send.
             await QueryRecipient(db, first)
-                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ToldAt, row => row.ToldAt));
+                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.NotifiedAt, row => row.NotifiedAt));
             if (await included.CountAsync() != ids.Count)
             {
                 return false;
@@ -97,7 +97,7 @@ public sealed class NotificationDigests(
                 return false;
             }
 
-            await QueryRecipient(db, first).ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ToldAt, now));
+            await QueryRecipient(db, first).ExecuteUpdateAsync(rows => rows.SetProperty(row => row.NotifiedAt, now));
             db.Emails.Add(EmailQueue.CreateRow(email, now, EmailQueue.MaxLifetime, account: first.UserId));
             await db.SaveChangesAsync();
             return true;

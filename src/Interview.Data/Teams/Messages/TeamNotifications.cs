@@ -115,7 +115,7 @@ internal static class TeamNotifications
             Id = Guid.CreateVersion7(now),
             Kind = kind,
             Subject = subject,
-            DueAt = ComputeDueTime(kind, member.ToldAt, now),
+            DueAt = ComputeDueTime(kind, member.NotifiedAt, now),
         }));
     }
 }

@@ -75,10 +75,10 @@ public sealed class TrackedCandidates(TeamAuthorizer authorizer)
             await work.WriteAuditEntry(TeamAction.TrackedCandidate, invitation.Id, $"{application.Tracker}");
             var linked = await candidateQuery.SingleAsync();
             var hasProgressToReport =
-                linked.ToldResult is not null || linked.PublishedStatus != InvitationStatus.Invited;
+                linked.NotifiedResult is not null || linked.PublishedStatus != InvitationStatus.Invited;
             if (hasProgressToReport)
             {
-                var type = linked.ToldResult is null ? WebhookEvents.InvitationUpdated : WebhookEvents.ResultFinal;
+                var type = linked.NotifiedResult is null ? WebhookEvents.InvitationUpdated : WebhookEvents.ResultFinal;
                 await WebhookEvents.NotifyTracker(work.Db, type, linked, work.Now);
             }
         }

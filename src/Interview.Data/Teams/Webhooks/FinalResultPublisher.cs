@@ -102,7 +102,7 @@ public sealed class FinalResultPublisher(
         }
 
         var hasNewGroup = changedGroups.TryGetValue(candidateId, out var group);
-        if (result == candidate.ToldResult)
+        if (result == candidate.NotifiedResult)
         {
             if (hasNewGroup)
             {
@@ -121,7 +121,7 @@ public sealed class FinalResultPublisher(
 
         if (flaggedAt != PossiblyPublished)
         {
-            var type = candidate.ToldResult is null ? WebhookEvents.ResultFinal : WebhookEvents.ResultCorrected;
+            var type = candidate.NotifiedResult is null ? WebhookEvents.ResultFinal : WebhookEvents.ResultCorrected;
             await WebhookEvents.Publish(db, type, await query.SingleAsync(), time.GetNow());
         }
     }

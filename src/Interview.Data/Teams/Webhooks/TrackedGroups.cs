@@ -17,7 +17,7 @@ public sealed class TrackedGroups(IDbContextFactory<InterviewDb> contexts, Cohor
         var changed = new Dictionary<Guid, ScoreGroup?>();
         var tracked = await db.Candidates
             .Where(row => row.AssessmentId == assessmentId && row.Tracker != null && row.IsFinished)
-            .Select(row => new { row.Id, row.SessionId, row.ToldGroup })
+            .Select(row => new { row.Id, row.SessionId, row.NotifiedGroup })
             .ToListAsync(cancel);
         if (tracked.Count == 0)
         {
@@ -35,7 +35,7 @@ public sealed class TrackedGroups(IDbContextFactory<InterviewDb> contexts, Cohor
             }
 
             var group = cohort.CohortScores.FindGroup(attempt);
-            if (group != candidate.ToldGroup)
+            if (group != candidate.NotifiedGroup)
             {
                 changed[candidate.Id] = group;
             }
@@ -51,9 +51,9 @@ public sealed class TrackedGroups(IDbContextFactory<InterviewDb> contexts, Cohor
 
         // The database compares as SQL does, where null is neither equal nor unequal to anything.
         var outdated = group is null
-            ? query.Where(row => row.ToldGroup != null)
-            : query.Where(row => row.ToldGroup == null || row.ToldGroup != group);
-        if (await InvitationStore.SetPublishedGroup(outdated.Where(row => row.ToldResult != null), group) == 1)
+            ? query.Where(row => row.NotifiedGroup != null)
+            : query.Where(row => row.NotifiedGroup == null || row.NotifiedGroup != group);
+        if (await InvitationStore.SetPublishedGroup(outdated.Where(row => row.NotifiedResult != null), group) == 1)
         {
             await WebhookEvents.NotifyTracker(
                 db, WebhookEvents.ResultCorrected, await query.SingleAsync(), time.GetNow());

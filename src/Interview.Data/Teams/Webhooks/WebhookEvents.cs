@@ -68,7 +68,7 @@ internal static class WebhookEvents
         {
             // Don't repeat what candidate.finished has told webhooks, or what the result has told a tracking system.
             var isFinished = candidate.PublishedStatus == InvitationStatus.Finished;
-            var tracker = isFinished && candidate.ToldResult is not null ? null : candidate.Tracker;
+            var tracker = isFinished && candidate.NotifiedResult is not null ? null : candidate.Tracker;
             var data = ToEventData(candidate) with { Status = candidate.PublishedStatus };
             foreach (var receiver in receivers)
             {
@@ -137,7 +137,7 @@ internal static class WebhookEvents
             return Task.CompletedTask;
         }
 
-        var tracker = candidate.ToldResult is null ? null : candidate.Tracker;
+        var tracker = candidate.NotifiedResult is null ? null : candidate.Tracker;
         var webhooks = QueryReceivers(db, candidate.AssessmentId)
             .Where(row => row.Tracker == null || row.Tracker == tracker);
         return Publish(db, webhooks, type, data, now);

@@ -55,8 +55,8 @@ internal sealed class ResultActionItems(
     /// <summary>A test that an interview talks through is decided there.</summary>
     private async Task<int> CountUndecided(Guid user, Guid team, Assessment assessment, AssessmentOverview overview)
     {
-        var held = await scorecards.List(user, team, new(Set: assessment.Set)) ?? [];
-        var discussed = held.Where(
+        var liveInterviews = await scorecards.List(user, team, new(Set: assessment.Set)) ?? [];
+        var discussed = liveInterviews.Where(
             interview => interview is { IsAboutTest: true, Status: not LiveInterviewStatus.Canceled })
             .Select(interview => interview.Candidate.Id);
         return overview.Ranking.ExceptBy(discussed, candidate => candidate.Id)

@@ -15,13 +15,13 @@ namespace Interview.Web.Library.Questions;
 /// <param name="Rows">The matching questions, ordered by relevance, or else by topic and easiest first.</param>
 /// <param name="Total">The number of matches, regardless of status.</param>
 /// <param name="Counts">The number of matches for each status filter.</param>
-/// <param name="KeptCounts">The number of matches for each bookmark filter.</param>
+/// <param name="SavedCounts">The number of matches for each bookmark filter.</param>
 /// <param name="Heading">What the rows are, such as <c>12 replication questions you missed</c>.</param>
 public sealed record QuestionList(
     ImmutableArray<QuestionRow> Rows,
     int Total,
     ImmutableDictionary<QuestionStatus, int> Counts,
-    ImmutableDictionary<BookmarkFilter, int> KeptCounts,
+    ImmutableDictionary<BookmarkFilter, int> SavedCounts,
     string Heading)
 {
     /// <summary>The most questions that a practice session takes from a list.</summary>
@@ -89,7 +89,7 @@ public sealed record QuestionList(
             .CountBy(questionStatus => questionStatus)
             .ToImmutableDictionary();
         var bookmarkCounts = Enum.GetValues<BookmarkFilter>().ToImmutableDictionary(
-            view => view, view => rowsMatchingStatus.Count(row => BookmarkList.Matches(view, row.Kept)));
+            view => view, view => rowsMatchingStatus.Count(row => BookmarkList.Matches(view, row.Saved)));
         return new QuestionList(
             rows, rowsMatchingBookmark.Count, statusCounts, bookmarkCounts, FormatHeading(rows.Length, bank, query))
         {
@@ -100,7 +100,7 @@ public sealed record QuestionList(
 
         bool MatchesStatusFilter(QuestionRow row) => query.Status is not { } wanted || row.Statuses.Contains(wanted);
 
-        bool MatchesBookmarkFilter(QuestionRow row) => BookmarkList.Matches(query.Kept, row.Kept);
+        bool MatchesBookmarkFilter(QuestionRow row) => BookmarkList.Matches(query.Saved, row.Saved);
 
         QuestionRow CreateRow(SearchEntry entry)
         {
@@ -134,7 +134,7 @@ public sealed record QuestionList(
         var topicTitle = FindTopicTitle(bank, query);
         var number = count == 0 ? "No" : Numbers.FormatCount(count);
         var noun = count == 1 ? "question" : "questions";
-        var subject = query.Kept switch
+        var subject = query.Saved switch
         {
             BookmarkFilter.Bookmarks => $"bookmarked {noun}",
             BookmarkFilter.Notes => $"{noun} with notes",

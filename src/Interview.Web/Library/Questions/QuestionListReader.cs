@@ -23,7 +23,7 @@ internal sealed class QuestionListReader(
 
     /// <summary>Whether a query's words can't be searched yet, because the index is still being built.</summary>
     public bool IsSearchPending(SearchQuery query) =>
-        query.Text.Length > 0 && query.Kept != BookmarkFilter.Mine && !search.IsReady;
+        query.Text.Length > 0 && query.Saved != BookmarkFilter.Mine && !search.IsReady;
 
     public async Task<int> CountOwn() => (await GetOwn()).Count;
 
@@ -35,7 +35,7 @@ internal sealed class QuestionListReader(
         return QuestionList.Build(
             query,
             bank,
-            filter => filter.Kept == BookmarkFilter.Mine ? own.Find(filter) : search.Find(filter, own),
+            filter => filter.Saved == BookmarkFilter.Mine ? own.Find(filter) : search.Find(filter, own),
             id => QuestionStatuses.Compute(skills.GetValueOrDefault(id), due.Contains(id)),
             await progress.SavedItems);
     }

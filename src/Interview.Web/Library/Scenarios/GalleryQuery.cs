@@ -15,7 +15,7 @@ internal sealed record GalleryQuery
     public string? Subject { get; private init; }
 
     /// <summary>The filter on the user's saved items, such as bookmarks and notes.</summary>
-    public BookmarkFilter Kept { get; init; }
+    public BookmarkFilter Saved { get; init; }
 
     /// <summary>A message about an invalid URL parameter, or null if all are valid.</summary>
     public string? Notice { get; private init; }
@@ -31,7 +31,7 @@ internal sealed record GalleryQuery
         {
             Text = text?.Trim() ?? "",
             TermMatches = FindTermMatches(search, text),
-            Kept = BookmarkList.ParseFilter(SearchCategory.Scenarios, kept),
+            Saved = BookmarkList.ParseFilter(SearchCategory.Scenarios, kept),
         };
         if (string.IsNullOrEmpty(subjectSlug))
         {
@@ -63,11 +63,11 @@ internal sealed record GalleryQuery
         ];
     }
 
-    private bool MatchesProgress(ScenarioEntry entry, IReadOnlyDictionary<string, SavedItem> savedItems) => Kept switch
+    private bool MatchesProgress(ScenarioEntry entry, IReadOnlyDictionary<string, SavedItem> savedItems) => Saved switch
     {
         BookmarkFilter.Done => ChallengeProgress.IsDone(entry.Story, savedItems),
         BookmarkFilter.Open => !ChallengeProgress.IsDone(entry.Story, savedItems),
-        _ => BookmarkList.Matches(Kept, savedItems.GetValueOrDefault(GetItemId(entry))),
+        _ => BookmarkList.Matches(Saved, savedItems.GetValueOrDefault(GetItemId(entry))),
     };
 
     private static string GetItemId(ScenarioEntry entry) => SearchEntry.ScenarioPrefix + entry.Scenario.Id;

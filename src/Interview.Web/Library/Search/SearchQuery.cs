@@ -32,7 +32,7 @@ public sealed record SearchQuery
     public QuestionStatus? Status { get; init; }
 
     /// <summary>The filter on the user's saved items, such as bookmarks and notes.</summary>
-    public BookmarkFilter Kept { get; init; }
+    public BookmarkFilter Saved { get; init; }
 
     public int Page { get; init; } = 1;
 
@@ -71,7 +71,7 @@ public sealed record SearchQuery
             Kind = ParseOption("kind", "kind", bank.Questions.Select(question => question.Kind)),
             Level = ParseOption("level", "level", Enumerable.Range(1, 5).Cast<int?>()),
             Status = ParseOption("status", "status", ListValues<QuestionStatus>(), item => ToQueryValue(item!.Value)),
-            Kept = ParseOption("kept", "list", BookmarkList.ListFilters(only), BookmarkList.ToQueryValue),
+            Saved = ParseOption("kept", "list", BookmarkList.ListFilters(only), BookmarkList.ToQueryValue),
             Page = Pager.ParsePage(GetValue("page")),
             Notices = notices.ToImmutable(),
         };
@@ -156,12 +156,12 @@ public sealed record SearchQuery
 
     private bool MatchesBookmarkFilter(SearchEntry entry, IReadOnlyDictionary<string, SavedItem> savedItems)
     {
-        if (Kept == BookmarkFilter.All)
+        if (Saved == BookmarkFilter.All)
         {
             return true;
         }
 
-        return entry.Id is not null && BookmarkList.Matches(Kept, savedItems.GetValueOrDefault(entry.Id));
+        return entry.Id is not null && BookmarkList.Matches(Saved, savedItems.GetValueOrDefault(entry.Id));
     }
 
     /// <summary>Gets the URL of another page of the same list.</summary>
@@ -175,7 +175,7 @@ public sealed record SearchQuery
             ["kind"] = Kind,
             ["level"] = Level?.ToString(CultureInfo.InvariantCulture),
             ["status"] = Status is { } status ? ToQueryValue(status) : null,
-            ["kept"] = Kept == BookmarkFilter.All ? null : BookmarkList.ToQueryValue(Kept),
+            ["kept"] = Saved == BookmarkFilter.All ? null : BookmarkList.ToQueryValue(Saved),
             ["page"] = page > 1 ? page.ToString(CultureInfo.InvariantCulture) : null,
         };
         return QueryHelpers.AddQueryString(Path, values);

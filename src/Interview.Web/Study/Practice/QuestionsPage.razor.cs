@@ -19,9 +19,9 @@ public sealed partial class QuestionsPage(QuestionBank bank)
 
     [Inject] private QuestionListReader Lists { get; set; } = null!;
 
-    private bool IsMine => _query.Kept == BookmarkFilter.Mine;
+    private bool IsMine => _query.Saved == BookmarkFilter.Mine;
 
-    private bool UsesMoreFilters => _query is not { Kind: null, Level: null, Kept: BookmarkFilter.All };
+    private bool UsesMoreFilters => _query is not { Kind: null, Level: null, Saved: BookmarkFilter.All };
 
     private string Description => $"{bank.Questions.Length} questions, every answer sourced.";
 
@@ -51,6 +51,6 @@ public sealed partial class QuestionsPage(QuestionBank bank)
             return _ownCount;
         }
 
-        return IsMine ? null : _list!.KeptCounts[view];
+        return IsMine ? null : _list!.SavedCounts[view];
     }
 }

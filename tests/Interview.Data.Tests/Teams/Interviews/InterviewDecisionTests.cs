@@ -334,8 +334,9 @@ public abstract class InterviewDecisionTests(Database database)
         await database.RunUpgradeStep<Step04InterviewDecisions>();
 
         LiveInterview[] after = [await Read(first.Id), await Read(second.Id), await Read(third.Id)];
-        Assert.Equal([Decision.Advance, Decision.Decline, Decision.Open], after.Select(held => held.Decision));
-        Assert.Equal([null, Decision.Decline, null], after.Select(held => held.SentDecision));
+        Assert.Equal(
+            [Decision.Advance, Decision.Decline, Decision.Open], after.Select(liveInterview => liveInterview.Decision));
+        Assert.Equal([null, Decision.Decline, null], after.Select(liveInterview => liveInterview.SentDecision));
         var told = await Messages.ListRecipients(Team.Owner, Team.Id, [first.Id, second.Id, third.Id], Later);
         Assert.DoesNotContain(told!, recipient => recipient.Status.IsWaiting);
     }

@@ -67,8 +67,9 @@ public abstract class TestInterviewTests(Database database)
         await Get<Scorecards>()
             .Submit(_team.Owner, _team.Id, interview, new([.. ratings], Recommendation.No, ""), Cancel);
 
-        var held = Assert.Single((await Get<Scorecards>().List(_team.Owner, _team.Id, new(interview), Cancel))!);
-        Assert.Equal(((1, 1), 4), (held.Explained, held.ScoredCount));
+        var liveInterview =
+            Assert.Single((await Get<Scorecards>().List(_team.Owner, _team.Id, new(interview), Cancel))!);
+        Assert.Equal(((1, 1), 4), (liveInterview.Explained, liveInterview.ScoredCount));
         var ranked = Assert.Single((await Get<AssessmentReports>().GetRanking(_team.Owner, _team.Id, _test, Cancel))!);
         Assert.Equal(5, ranked.Points);
     }

@@ -84,7 +84,7 @@ public abstract class TrackedGroupTests(Database database) : IAsyncLifetime
         await SetPassingScore(1);
         await using var db = database.Context();
         await db.Candidates.Where(row => row.AssessmentId == _round.Id)
-            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ToldGroup, (ScoreGroup?)null), _round.Later);
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.NotifiedGroup, (ScoreGroup?)null), _round.Later);
 
         await database.RunUpgradeStep<Step07TrackerGroups>();
         Assert.Equal(["tracker"], await TakeEvents());

@@ -61,7 +61,7 @@ public sealed partial class QuestionPane(TeamQuestionStore questionStore, IDialo
     internal bool IsSaving => _isCopying || !Session.Saving.IsCompletedSuccessfully;
 
     /// <summary>Whether the editor holds an edit that couldn't be saved.</summary>
-    internal bool IsRefused => Session.Outcome != TeamOutcome.Succeeded || Session.IsHeld;
+    internal bool IsRefused => Session.Outcome != TeamOutcome.Succeeded || Session.IsPending;
 
     [Inject] private TeamQuestionEditSession Session { get; set; } = null!;
 
@@ -112,7 +112,7 @@ public sealed partial class QuestionPane(TeamQuestionStore questionStore, IDialo
         await Session.Saving;
 
         // No edit can fix a question that's retired or gone, so that mustn't block the page.
-        return Session is { IsHeld: false, Outcome: TeamOutcome.Succeeded or TeamOutcome.NotFound };
+        return Session is { IsPending: false, Outcome: TeamOutcome.Succeeded or TeamOutcome.NotFound };
     }
 
     /// <summary>With a question's ID, this is the key under which the browser keeps a member's unsaved text.</summary>

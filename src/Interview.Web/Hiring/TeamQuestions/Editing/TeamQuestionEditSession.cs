@@ -34,13 +34,13 @@ internal sealed class TeamQuestionEditSession(
     public TeamOutcome Outcome { get; private set; } = TeamOutcome.Succeeded;
 
     /// <summary>After a conflict, the text that keeping the member's edits would store.</summary>
-    public string KeptSource { get; private set; } = "";
+    public string SavedSource { get; private set; } = "";
 
     /// <summary>Whether edits have to wait until the member has said which sets they're for.</summary>
     public Func<bool> NeedsScope { get; set; } = () => false;
 
     /// <summary>Whether an edit is waiting for that.</summary>
-    public bool IsHeld { get; private set; }
+    public bool IsPending { get; private set; }
 
     /// <summary>Identifies the text that's being edited. The browser keeps it with what isn't saved yet.</summary>
     public string BasisHash { get; private set; } = "";
@@ -61,7 +61,7 @@ internal sealed class TeamQuestionEditSession(
         _team = team;
         TeamQuestion = teamQuestion;
         Outcome = TeamOutcome.Succeeded;
-        IsHeld = false;
+        IsPending = false;
         HasUnseenEdits = false;
         _openedAt = time.GetUtcNow();
         Draft = new QuestionDraft(TeamQuestionText.WithoutId(teamQuestion.LatestSource));
@@ -123,8 +123,8 @@ internal sealed class TeamQuestionEditSession(
     {
         await previous;
         var text = Draft.GetText();
-        IsHeld = text != _savedText && NeedsScope();
-        if (IsHeld)
+        IsPending = text != _savedText && NeedsScope();
+        if (IsPending)
         {
             return;
         }
@@ -151,7 +151,7 @@ internal sealed class TeamQuestionEditSession(
         {
             var isMerged = TryMerge(merged);
             var result = await checker.Check(_user, TeamQuestion.Question.Id, merged);
-            KeptSource = result.Source;
+            SavedSource = result.Source;
             if (isMerged || TeamQuestion.LatestSource == _overwritable)
             {
                 outcome = await WriteAndReload(TeamQuestion.LatestSource, result);

@@ -4,7 +4,7 @@ using Interview.Data.Tests.Databases;
 
 namespace Interview.Data.Tests.Bookmarks;
 
-public abstract class KeptItemTests(Database database)
+public abstract class SavedItemTests(Database database)
 {
     private const string Quorum = "question/replication/quorum-overlap";
     private const string Lag = "guide/replication/lag";
@@ -116,8 +116,8 @@ public abstract class KeptItemTests(Database database)
     private Task<Guid> Visitor() => database.Visitors.Create(Learner.Cancel);
 }
 
-public sealed class KeptItemsOnSqlite(SqliteDatabase database)
-    : KeptItemTests(database), IClassFixture<SqliteDatabase>;
+public sealed class SavedItemsOnSqlite(SqliteDatabase database)
+    : SavedItemTests(database), IClassFixture<SqliteDatabase>;
 
-public sealed class KeptItemsOnPostgreSql(PostgreSqlDatabase database)
-    : KeptItemTests(database), IClassFixture<PostgreSqlDatabase>;
+public sealed class SavedItemsOnPostgreSql(PostgreSqlDatabase database)
+    : SavedItemTests(database), IClassFixture<PostgreSqlDatabase>;

@@ -4,7 +4,7 @@ namespace Interview.Data.Model;
 
 /// <summary>A learner's bookmark, read mark, and note for an item. The row is deleted when all are empty.</summary>
 [Table("kept_items")]
-internal sealed class KeptItemRow
+internal sealed class SavedItemRow
 {
     public required Guid UserId { get; init; }
 
