@@ -7,7 +7,7 @@ public class ReservedQuestionTests
 
     private static readonly string[] AllowedReaders =
     [
-        "Interview.Questions.", "Interview.Data.Teams.", "Interview.Web.Hiring.", "Interview.Web.Shared.Content.",
+        "Interview.Questions.", "Interview.Data.Hiring.", "Interview.Web.Hiring.", "Interview.Web.Shared.Content.",
         "Interview.Cli.LintCommand", "Interview.Cli.CheckCommand",
     ];
 

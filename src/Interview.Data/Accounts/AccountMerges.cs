@@ -1,5 +1,5 @@
+using Interview.Data.Hiring.Members;
 using Interview.Data.Model;
-using Interview.Data.Teams.Members;
 using Interview.Data.Writing;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.EntityFrameworkCore;

@@ -1,9 +1,9 @@
 using System.Runtime.CompilerServices;
+using Interview.Data.Hiring.Interviewing;
 using Interview.Data.Mocks;
 using Interview.Data.Model;
 using Interview.Data.Partners;
 using Interview.Data.Sessions;
-using Interview.Data.Teams.Interviews;
 using Interview.Data.Writing;
 using Microsoft.EntityFrameworkCore;
 

@@ -1,13 +1,13 @@
 using Interview.Data.Bookmarks;
 using Interview.Data.Drafts;
 using Interview.Data.Explain;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Interviewing;
 using Interview.Data.Learning;
 using Interview.Data.Mocks;
 using Interview.Data.Model;
 using Interview.Data.Partners;
 using Interview.Data.Plans;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Interviews;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Accounts;

@@ -1,14 +1,14 @@
 using System.Collections.Immutable;
 using Interview.Data.Deletions;
 using Interview.Data.Explain;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Interviewing;
+using Interview.Data.Hiring.Members;
 using Interview.Data.Mocks;
 using Interview.Data.Model;
 using Interview.Data.Partners;
 using Interview.Data.Preferences;
 using Interview.Data.Questions;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.Members;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.EntityFrameworkCore;
 

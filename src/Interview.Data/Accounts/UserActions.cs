@@ -1,8 +1,8 @@
 using System.Security.Cryptography;
 using Interview.Data.Deletions;
+using Interview.Data.Hiring.Api;
+using Interview.Data.Hiring.Assessing;
 using Interview.Data.Model;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Keys;
 using Interview.Data.Writing;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Query;

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
+using Interview.Data.Hiring.Assessing;
 using Interview.Data.Mocks;
 using Interview.Data.Model;
-using Interview.Data.Teams.Assessing;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Drafts;

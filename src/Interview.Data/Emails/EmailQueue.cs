@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text.Json;
+using Interview.Data.Hiring.Assessing;
 using Interview.Data.Model;
-using Interview.Data.Teams.Assessing;
 using Interview.Data.Writing;
 using Microsoft.AspNetCore.DataProtection;
 using Microsoft.EntityFrameworkCore;

@@ -1,8 +1,8 @@
 using Interview.Data.Code;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Sets;
 using Interview.Data.Model;
 using Interview.Data.Sessions;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Sets;
 using Interview.Practice.Learning;
 using Interview.Questions;
 using Interview.Questions.Kinds;

@@ -1,6 +1,6 @@
+using Interview.Data.Hiring.Sets;
 using Interview.Data.Model;
 using Interview.Data.Sessions;
-using Interview.Data.Teams.Sets;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Learning;

@@ -1,6 +1,6 @@
 using Interview.Data.Drafts;
+using Interview.Data.Hiring.Interviewing;
 using Interview.Data.Model;
-using Interview.Data.Teams.Interviews;
 using Interview.Mocks.Sessions;
 using Microsoft.EntityFrameworkCore;
 

@@ -1,5 +1,5 @@
 using System.ComponentModel.DataAnnotations.Schema;
-using Interview.Data.Teams.Keys;
+using Interview.Data.Hiring.Api;
 
 namespace Interview.Data.Model;
 

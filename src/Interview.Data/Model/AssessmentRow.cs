@@ -1,5 +1,5 @@
 using System.ComponentModel.DataAnnotations.Schema;
-using Interview.Data.Teams.Assessing;
+using Interview.Data.Hiring.Assessing;
 
 namespace Interview.Data.Model;
 

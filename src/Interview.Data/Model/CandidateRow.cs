@@ -1,9 +1,9 @@
 using System.ComponentModel.DataAnnotations.Schema;
 using Interview.Data.Emails;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.PassingScores;
-using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Trackers;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Integrations;
+using Interview.Data.Hiring.PassingScores;
+using Interview.Data.Hiring.Reports;
 
 namespace Interview.Data.Model;
 

@@ -1,5 +1,5 @@
 using System.ComponentModel.DataAnnotations.Schema;
-using Interview.Data.Teams.Reports;
+using Interview.Data.Hiring.Reports;
 
 namespace Interview.Data.Model;
 

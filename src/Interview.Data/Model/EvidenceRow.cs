@@ -1,4 +1,4 @@
-using Interview.Data.Teams.Assessing;
+using Interview.Data.Hiring.Assessing;
 
 namespace Interview.Data.Model;
 

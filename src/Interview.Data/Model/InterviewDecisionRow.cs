@@ -1,4 +1,4 @@
-using Interview.Data.Teams.Reports;
+using Interview.Data.Hiring.Reports;
 
 namespace Interview.Data.Model;
 

@@ -1,6 +1,6 @@
 using System.ComponentModel.DataAnnotations.Schema;
 using Interview.Data.Emails;
-using Interview.Data.Teams.Reports;
+using Interview.Data.Hiring.Reports;
 
 namespace Interview.Data.Model;
 

@@ -1,5 +1,5 @@
 using System.ComponentModel.DataAnnotations.Schema;
-using Interview.Data.Teams;
+using Interview.Data.Hiring;
 
 namespace Interview.Data.Model;
 

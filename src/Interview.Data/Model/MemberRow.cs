@@ -1,6 +1,6 @@
 using System.ComponentModel.DataAnnotations.Schema;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Messages;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Messages;
 
 namespace Interview.Data.Model;
 

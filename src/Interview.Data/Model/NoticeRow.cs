@@ -1,5 +1,5 @@
 using System.ComponentModel.DataAnnotations.Schema;
-using Interview.Data.Teams.Messages;
+using Interview.Data.Hiring.Messages;
 
 namespace Interview.Data.Model;
 

@@ -1,4 +1,4 @@
-using Interview.Data.Teams.Interviews;
+using Interview.Data.Hiring.Interviewing;
 
 namespace Interview.Data.Model;
 

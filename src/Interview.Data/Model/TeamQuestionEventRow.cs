@@ -1,5 +1,5 @@
 using System.ComponentModel.DataAnnotations.Schema;
-using Interview.Data.Teams.TeamQuestions;
+using Interview.Data.Hiring.TeamQuestions;
 
 namespace Interview.Data.Model;
 

@@ -1,4 +1,4 @@
-using Interview.Data.Teams.Reports;
+using Interview.Data.Hiring.Reports;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Model;

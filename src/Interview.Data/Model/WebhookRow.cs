@@ -1,5 +1,5 @@
 using System.ComponentModel.DataAnnotations.Schema;
-using Interview.Data.Teams.Trackers;
+using Interview.Data.Hiring.Integrations;
 
 namespace Interview.Data.Model;
 

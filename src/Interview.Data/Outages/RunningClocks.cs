@@ -1,7 +1,7 @@
+using Interview.Data.Hiring.Assessing;
 using Interview.Data.Live;
 using Interview.Data.Mocks;
 using Interview.Data.Model;
-using Interview.Data.Teams.Assessing;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Outages;

@@ -1,5 +1,5 @@
+using Interview.Data.Hiring.Assessing;
 using Interview.Data.Model;
-using Interview.Data.Teams.Assessing;
 using Interview.Data.Writing;
 using Microsoft.EntityFrameworkCore;
 

@@ -1,7 +1,7 @@
 using Interview.Data.Backups;
+using Interview.Data.Hiring.Assessing;
 using Interview.Data.Mocks;
 using Interview.Data.Model;
-using Interview.Data.Teams.Assessing;
 using Interview.Data.Writing;
 using Microsoft.EntityFrameworkCore;
 

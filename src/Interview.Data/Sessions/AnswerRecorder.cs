@@ -1,8 +1,8 @@
 using Interview.Data.Code;
+using Interview.Data.Hiring.Assessing;
 using Interview.Data.Model;
 using Interview.Data.Outages;
 using Interview.Data.Startup;
-using Interview.Data.Teams.Assessing;
 using Interview.Data.Writing;
 using Interview.Practice.Scoring;
 using Interview.Questions;

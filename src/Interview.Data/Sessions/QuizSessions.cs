@@ -1,7 +1,7 @@
 using Interview.Data.Code;
+using Interview.Data.Hiring.Assessing;
 using Interview.Data.Model;
 using Interview.Data.Outages;
-using Interview.Data.Teams.Assessing;
 using Interview.Data.Writing;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;

@@ -1,8 +1,8 @@
 using Interview.Data.Drafts;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Grading;
 using Interview.Data.Model;
 using Interview.Data.Outages;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Grading;
 using Interview.Data.Writing;
 using Interview.Practice;
 using Interview.Questions;

@@ -1,7 +1,7 @@
+using Interview.Data.Hiring.Assessing;
 using Interview.Data.Learning;
 using Interview.Data.Model;
 using Interview.Data.Sessions;
-using Interview.Data.Teams.Assessing;
 using Interview.Practice.Scoring;
 using Interview.Questions;
 using Interview.Questions.Kinds.Cloze;

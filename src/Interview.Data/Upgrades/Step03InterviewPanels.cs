@@ -1,5 +1,5 @@
+using Interview.Data.Hiring;
 using Interview.Data.Model;
-using Interview.Data.Teams;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Upgrades;

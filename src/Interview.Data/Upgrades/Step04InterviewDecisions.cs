@@ -1,7 +1,7 @@
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Interviewing;
+using Interview.Data.Hiring.People;
 using Interview.Data.Model;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.People;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Upgrades;

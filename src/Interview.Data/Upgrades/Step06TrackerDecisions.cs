@@ -1,7 +1,7 @@
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Reports;
+using Interview.Data.Hiring.Webhooks;
 using Interview.Data.Model;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Webhooks;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Logging;
 

@@ -1,6 +1,6 @@
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Reports;
 using Interview.Data.Model;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Reports;
 
 namespace Interview.Data.Upgrades;
 

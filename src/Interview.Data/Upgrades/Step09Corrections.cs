@@ -1,7 +1,7 @@
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Assessing;
 using Interview.Data.Model;
 using Interview.Data.Sessions;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Assessing;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Logging;
 

@@ -1,6 +1,6 @@
 using Interview.Data.Accounts;
+using Interview.Data.Hiring.Assessing;
 using Interview.Data.Model;
-using Interview.Data.Teams.Assessing;
 using Interview.Data.Writing;
 using Microsoft.EntityFrameworkCore;
 

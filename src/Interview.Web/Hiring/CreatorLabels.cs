@@ -1,4 +1,4 @@
-using Interview.Data.Teams.Members;
+using Interview.Data.Hiring.Members;
 using Interview.Playback.Formatting;
 
 namespace Interview.Web.Hiring;

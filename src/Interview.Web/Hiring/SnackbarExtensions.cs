@@ -1,4 +1,4 @@
-using Interview.Data.Teams;
+using Interview.Data.Hiring;
 using MudBlazor;
 
 namespace Interview.Web.Hiring;

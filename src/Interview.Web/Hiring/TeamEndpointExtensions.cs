@@ -1,4 +1,4 @@
-using Interview.Data.Teams;
+using Interview.Data.Hiring;
 using Interview.Web.Shared.Errors;
 using Interview.Web.Shared.Visitors;
 

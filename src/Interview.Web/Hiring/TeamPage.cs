@@ -1,5 +1,5 @@
-using Interview.Data.Teams;
-using Interview.Data.Teams.Members;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Members;
 using Interview.Web.Shared;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Components;

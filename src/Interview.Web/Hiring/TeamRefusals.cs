@@ -1,16 +1,16 @@
 using System.Diagnostics.CodeAnalysis;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Api;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Interviewing;
+using Interview.Data.Hiring.Members;
+using Interview.Data.Hiring.Messages;
+using Interview.Data.Hiring.PassingScores;
+using Interview.Data.Hiring.Reports;
+using Interview.Data.Hiring.Sets;
+using Interview.Data.Hiring.TeamQuestions;
+using Interview.Data.Hiring.Webhooks;
 using Interview.Data.Questions;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.Keys;
-using Interview.Data.Teams.Members;
-using Interview.Data.Teams.Messages;
-using Interview.Data.Teams.PassingScores;
-using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Sets;
-using Interview.Data.Teams.TeamQuestions;
-using Interview.Data.Teams.Webhooks;
 using Interview.Playback.Formatting;
 
 namespace Interview.Web.Hiring;

@@ -1,4 +1,4 @@
-using Interview.Data.Teams;
+using Interview.Data.Hiring;
 
 namespace Interview.Web.Hiring;
 

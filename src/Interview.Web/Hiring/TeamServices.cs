@@ -1,4 +1,4 @@
-using Interview.Data.Teams.Members;
+using Interview.Data.Hiring.Members;
 using Interview.Web.Hiring.Deciding;
 using Interview.Web.Hiring.Inviting;
 using Interview.Web.Hiring.Messages;

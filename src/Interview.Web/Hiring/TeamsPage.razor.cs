@@ -1,4 +1,4 @@
-using Interview.Data.Teams.Members;
+using Interview.Data.Hiring.Members;
 using Interview.Web.Accounts.Access;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Components;

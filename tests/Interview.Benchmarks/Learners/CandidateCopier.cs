@@ -1,4 +1,4 @@
-using Interview.Data.Teams.Assessing;
+using Interview.Data.Hiring.Assessing;
 using Microsoft.Data.Sqlite;
 
 namespace Interview.Benchmarks.Learners;

@@ -1,10 +1,10 @@
 using Interview.Benchmarks.Apps;
 using Interview.Data;
 using Interview.Data.Accounts;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Keys;
-using Interview.Data.Teams.Members;
-using Interview.Data.Teams.Sets;
+using Interview.Data.Hiring.Api;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Members;
+using Interview.Data.Hiring.Sets;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Visitors;
 using Interview.Questions;

@@ -1,9 +1,9 @@
 using Interview.Data.Accounts;
 using Interview.Data.Crash;
+using Interview.Data.Hiring.Sets;
 using Interview.Data.Learning;
 using Interview.Data.Preferences;
 using Interview.Data.Sessions;
-using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Practice.Learning;
 using Interview.Practice.Memory;

@@ -1,14 +1,14 @@
 using Interview.Data.Crash;
+using Interview.Data.Hiring.Messages;
+using Interview.Data.Hiring.Sets;
 using Interview.Data.Partners;
 using Interview.Data.Preferences;
-using Interview.Data.Teams.Messages;
-using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Explain;
+using Interview.Data.Tests.Hiring;
 using Interview.Data.Tests.Mocks;
 using Interview.Data.Tests.Partners;
 using Interview.Data.Tests.Shortcuts;
-using Interview.Data.Tests.Teams;
 using Interview.Mocks.Sessions;
 using Interview.Practice.Planning;
 using Microsoft.AspNetCore.Identity;

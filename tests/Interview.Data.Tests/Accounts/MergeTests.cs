@@ -1,7 +1,7 @@
 using Interview.Data.Preferences;
 using Interview.Data.Sessions;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Teams;
+using Interview.Data.Tests.Hiring;
 using Interview.Mocks.Sessions;
 using Interview.Practice.Planning;
 using Microsoft.EntityFrameworkCore;

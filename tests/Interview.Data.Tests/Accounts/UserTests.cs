@@ -1,10 +1,10 @@
 using Interview.Data.Accounts;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Api;
+using Interview.Data.Hiring.Members;
 using Interview.Data.Preferences;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Keys;
-using Interview.Data.Teams.Members;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Teams;
+using Interview.Data.Tests.Hiring;
 using Interview.Practice.Planning;
 using Microsoft.Extensions.DependencyInjection;
 

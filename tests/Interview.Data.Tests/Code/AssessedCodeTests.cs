@@ -1,12 +1,12 @@
 using Interview.Data.Code;
 using Interview.Data.Drafts;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Sets;
+using Interview.Data.Hiring.TeamQuestions;
 using Interview.Data.Sessions;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Sets;
-using Interview.Data.Teams.TeamQuestions;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Teams;
+using Interview.Data.Tests.Hiring;
 using Interview.Judge;
 using Interview.Questions;
 using Interview.Questions.Kinds.Code;

@@ -1,10 +1,10 @@
 using Interview.Data.Crash;
 using Interview.Data.Drafts;
-using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.Sets;
+using Interview.Data.Hiring.Interviewing;
+using Interview.Data.Hiring.Sets;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Hiring;
 using Interview.Data.Tests.Mocks;
-using Interview.Data.Tests.Teams;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Drafts;

@@ -1,7 +1,7 @@
 using Interview.Data.Explain;
 using Interview.Data.Tests.Accounts;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Teams;
+using Interview.Data.Tests.Hiring;
 using Interview.Mocks.Explain;
 using Microsoft.Extensions.DependencyInjection;
 

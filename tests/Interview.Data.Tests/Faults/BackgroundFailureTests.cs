@@ -1,15 +1,15 @@
 using Interview.Data.Emails;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Messages;
+using Interview.Data.Hiring.Records;
+using Interview.Data.Hiring.Sets;
+using Interview.Data.Hiring.Webhooks;
 using Interview.Data.Partners;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Messages;
-using Interview.Data.Teams.Records;
-using Interview.Data.Teams.Sets;
-using Interview.Data.Teams.Webhooks;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Hiring;
+using Interview.Data.Tests.Hiring.Messages;
+using Interview.Data.Tests.Hiring.PassingScores;
 using Interview.Data.Tests.Partners;
-using Interview.Data.Tests.Teams;
-using Interview.Data.Tests.Teams.Messages;
-using Interview.Data.Tests.Teams.PassingScores;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Tests.Faults;

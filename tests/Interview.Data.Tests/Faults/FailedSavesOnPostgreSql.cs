@@ -1,11 +1,11 @@
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Reports;
+using Interview.Data.Hiring.Sets;
 using Interview.Data.Outages;
 using Interview.Data.Sessions;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Teams;
-using Interview.Data.Tests.Teams.PassingScores;
+using Interview.Data.Tests.Hiring;
+using Interview.Data.Tests.Hiring.PassingScores;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -166,7 +166,7 @@ public sealed class FailedSavesOnPostgreSql(PostgreSqlWithoutBank fixture)
             "link" => _node.GetRequiredService<AssessmentLinks>().Open(_link.Key, _attempt.Browser, Cancel),
             "session" => Sessions.Find(choice.User, choice.Session, Cancel),
             "finish" => Sessions.Finish(choice.User, choice.Session, Cancel),
-            _ => _node.GetRequiredService<Data.Teams.Webhooks.TimedEvents>().PublishDue(Cancel),
+            _ => _node.GetRequiredService<Data.Hiring.Webhooks.TimedEvents>().PublishDue(Cancel),
         });
 
         // The last failure was one retry ago.

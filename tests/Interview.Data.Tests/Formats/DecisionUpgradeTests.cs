@@ -1,4 +1,4 @@
-using Interview.Data.Teams.Reports;
+using Interview.Data.Hiring.Reports;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Upgrades;
 using Microsoft.Data.Sqlite;

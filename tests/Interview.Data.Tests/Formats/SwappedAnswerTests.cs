@@ -1,5 +1,5 @@
-using Interview.Data.Teams;
-using Interview.Data.Teams.Reports;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Reports;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Upgrades;
 using Interview.Questions;

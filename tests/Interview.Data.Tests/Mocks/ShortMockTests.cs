@@ -3,7 +3,7 @@ using Interview.Data.Mocks;
 using Interview.Data.Tests.Accounts;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Explain;
-using Interview.Data.Tests.Teams;
+using Interview.Data.Tests.Hiring;
 using Interview.Data.Upgrades;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,17 +1,17 @@
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Webhooks;
 using Interview.Data.Mocks;
 using Interview.Data.Outages;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Webhooks;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Formats;
+using Interview.Data.Tests.Hiring;
 using Interview.Data.Tests.Mocks;
 using Interview.Data.Tests.Shortcuts;
-using Interview.Data.Tests.Teams;
 using Interview.Mocks.Sessions;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
-using HiringTest = Interview.Data.Tests.Teams.Records.Round;
+using HiringTest = Interview.Data.Tests.Hiring.Records.Round;
 
 namespace Interview.Data.Tests.Operating;
 

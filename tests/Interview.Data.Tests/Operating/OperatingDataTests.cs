@@ -1,8 +1,8 @@
+using Interview.Data.Hiring;
 using Interview.Data.Model;
 using Interview.Data.Operating;
-using Interview.Data.Teams;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Teams;
+using Interview.Data.Tests.Hiring;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -2,7 +2,7 @@ using Interview.Data.Emails;
 using Interview.Data.Operating;
 using Interview.Data.Tests.Accounts;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Teams;
+using Interview.Data.Tests.Hiring;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,13 +1,13 @@
 using System.Text.Json;
 using Interview.Data.Accounts;
 using Interview.Data.Crash;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Sets;
 using Interview.Data.Mocks;
 using Interview.Data.Partners;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Hiring;
 using Interview.Data.Tests.Shortcuts;
-using Interview.Data.Tests.Teams;
 using Interview.Mocks.Sessions;
 using static Interview.Data.Tests.Partners.Club;
 

@@ -2,7 +2,7 @@ using Interview.Data.Emails;
 using Interview.Data.Preferences;
 using Interview.Data.Tests.Accounts;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Teams.Messages;
+using Interview.Data.Tests.Hiring.Messages;
 
 namespace Interview.Data.Tests.Reminders;
 

@@ -1,9 +1,9 @@
-using Interview.Data.Teams;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Grading;
-using Interview.Data.Teams.Keys;
-using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Sets;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Api;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Grading;
+using Interview.Data.Hiring.Reports;
+using Interview.Data.Hiring.Sets;
 
 namespace Interview.Data.Tests.Shortcuts;
 

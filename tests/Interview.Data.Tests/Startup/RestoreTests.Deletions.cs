@@ -1,9 +1,9 @@
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.PassingScores;
 using Interview.Data.Operating;
-using Interview.Data.Teams;
-using Interview.Data.Teams.PassingScores;
 using Interview.Data.Tests.Accounts;
+using Interview.Data.Tests.Hiring;
 using Interview.Data.Tests.Mocks;
-using Interview.Data.Tests.Teams;
 using Interview.Mocks.Sessions;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;

@@ -1,10 +1,10 @@
 using Interview.Data.Backups;
 using Interview.Data.Crash;
+using Interview.Data.Hiring.Sets;
 using Interview.Data.Model;
-using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Formats;
+using Interview.Data.Tests.Hiring;
 using Interview.Data.Tests.Mocks;
-using Interview.Data.Tests.Teams;
 using Interview.Mocks.Sessions;
 using Microsoft.EntityFrameworkCore;
 

@@ -1,11 +1,11 @@
 using Interview.Data.Crash;
 using Interview.Data.Emails;
-using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.Messages;
-using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Sets;
-using Interview.Data.Tests.Teams;
-using Interview.Data.Tests.Teams.Messages;
+using Interview.Data.Hiring.Interviewing;
+using Interview.Data.Hiring.Messages;
+using Interview.Data.Hiring.Reports;
+using Interview.Data.Hiring.Sets;
+using Interview.Data.Tests.Hiring;
+using Interview.Data.Tests.Hiring.Messages;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 

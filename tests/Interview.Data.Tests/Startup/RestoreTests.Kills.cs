@@ -2,9 +2,9 @@ using System.Diagnostics;
 using Interview.Data.Accounts;
 using Interview.Data.Backups;
 using Interview.Data.Emails;
-using Interview.Data.Teams;
-using Interview.Data.Tests.Teams;
-using Interview.Data.Tests.Teams.Messages;
+using Interview.Data.Hiring;
+using Interview.Data.Tests.Hiring;
+using Interview.Data.Tests.Hiring.Messages;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Tests.Startup;

@@ -1,10 +1,10 @@
 using Interview.Data.Crash;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Members;
-using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Sets;
-using Interview.Data.Tests.Teams;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Members;
+using Interview.Data.Hiring.Reports;
+using Interview.Data.Hiring.Sets;
+using Interview.Data.Tests.Hiring;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;

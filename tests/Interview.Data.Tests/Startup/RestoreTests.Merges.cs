@@ -1,7 +1,7 @@
 using Interview.Data.Accounts;
-using Interview.Data.Teams;
+using Interview.Data.Hiring;
 using Interview.Data.Tests.Accounts;
-using Interview.Data.Tests.Teams;
+using Interview.Data.Tests.Hiring;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,14 +1,14 @@
 using System.Text.Json;
 using Interview.Data.Accounts;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Reports;
 using Interview.Data.Operating;
 using Interview.Data.Startup;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Reports;
 using Interview.Data.Tests.Accounts;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Formats;
+using Interview.Data.Tests.Hiring;
 using Interview.Data.Tests.Mocks;
-using Interview.Data.Tests.Teams;
 using Interview.Mocks.Sessions;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.EntityFrameworkCore;

@@ -1,8 +1,8 @@
 using Interview.Data.Crash;
-using Interview.Data.Teams.Sets;
+using Interview.Data.Hiring.Sets;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Hiring;
 using Interview.Data.Tests.Mocks;
-using Interview.Data.Tests.Teams;
 using Interview.Data.Visitors;
 using Microsoft.Extensions.DependencyInjection;
 

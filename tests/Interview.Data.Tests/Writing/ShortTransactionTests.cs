@@ -1,13 +1,13 @@
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Records;
+using Interview.Data.Hiring.Reports;
+using Interview.Data.Hiring.Sets;
 using Interview.Data.Partners;
 using Interview.Data.Sessions;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Records;
-using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Hiring;
+using Interview.Data.Tests.Hiring.PassingScores;
 using Interview.Data.Tests.Partners;
-using Interview.Data.Tests.Teams;
-using Interview.Data.Tests.Teams.PassingScores;
 using Interview.Mocks.Sessions;
 
 namespace Interview.Data.Tests.Writing;

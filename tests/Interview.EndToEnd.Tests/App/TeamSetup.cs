@@ -1,10 +1,10 @@
 using Interview.Data;
 using Interview.Data.Accounts;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Sets;
+using Interview.Data.Hiring.TeamQuestions;
 using Interview.Data.Questions;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Sets;
-using Interview.Data.Teams.TeamQuestions;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Web.Hiring.TeamQuestions;
 using Interview.Web.Hiring.TeamQuestions.Editing;

@@ -1,6 +1,6 @@
 using Interview.Data;
+using Interview.Data.Hiring.Assessing;
 using Interview.Data.Sessions;
-using Interview.Data.Teams.Assessing;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Visitors;
 using Interview.EndToEnd.Tests.App;

@@ -1,6 +1,6 @@
 using System.Data.Common;
 using Interview.Data;
-using Interview.Data.Teams.Assessing;
+using Interview.Data.Hiring.Assessing;
 using Interview.Data.Tests.Databases;
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Browser;

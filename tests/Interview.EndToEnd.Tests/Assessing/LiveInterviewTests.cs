@@ -1,5 +1,5 @@
 using Interview.Data;
-using Interview.Data.Teams.Assessing;
+using Interview.Data.Hiring.Assessing;
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Browser;
 using Interview.EndToEnd.Tests.Pages;

@@ -1,8 +1,8 @@
 using Interview.Data;
 using Interview.Data.Accounts;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Keys;
-using Interview.Data.Teams.Members;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Api;
+using Interview.Data.Hiring.Members;
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Browser;
 using Interview.EndToEnd.Tests.Pages;

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Net;
-using Interview.Data.Teams;
+using Interview.Data.Hiring;
 using Interview.EndToEnd.Tests.Browser;
 using Interview.EndToEnd.Tests.Pages;
 using Microsoft.Playwright;

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Net;
 using AngleSharp.Html.Dom;
-using Interview.Data.Teams.Assessing;
+using Interview.Data.Hiring.Assessing;
 using Interview.Web.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 

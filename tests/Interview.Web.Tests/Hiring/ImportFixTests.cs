@@ -1,6 +1,6 @@
 using Bunit;
-using Interview.Data.Teams.Sets;
-using Interview.Data.Teams.TeamQuestions;
+using Interview.Data.Hiring.Sets;
+using Interview.Data.Hiring.TeamQuestions;
 using Interview.Questions.Kinds;
 using Interview.Web.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;

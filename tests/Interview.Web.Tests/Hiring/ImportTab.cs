@@ -1,8 +1,8 @@
 using System.Text;
 using System.Text.Json;
 using Bunit;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Members;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Members;
 using Interview.Web.Hiring.Sets.Importing;
 using Interview.Web.Library.Questions.Imports;
 using Microsoft.AspNetCore.Components;

@@ -1,9 +1,9 @@
 using System.Net;
 using System.Text.Json;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Keys;
-using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Sets;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Api;
+using Interview.Data.Hiring.Reports;
+using Interview.Data.Hiring.Sets;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Questions;
 using Interview.Questions.Kinds;

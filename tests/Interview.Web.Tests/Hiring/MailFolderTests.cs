@@ -1,6 +1,6 @@
 using Interview.Data.Emails;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Keys;
+using Interview.Data.Hiring.Api;
+using Interview.Data.Hiring.Assessing;
 using Interview.Web.Accounts.Emails;
 using Interview.Web.Hiring.Deciding;
 using Interview.Web.Hiring.Messages;

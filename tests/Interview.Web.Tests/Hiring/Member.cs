@@ -1,8 +1,8 @@
 using AngleSharp.Dom;
 using Interview.Data.Accounts;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Members;
-using Interview.Data.Teams.Sets;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Members;
+using Interview.Data.Hiring.Sets;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Questions;
 using Interview.Web.Hiring.TeamQuestions.Editing;

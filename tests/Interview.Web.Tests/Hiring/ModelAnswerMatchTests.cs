@@ -1,8 +1,8 @@
 using System.Text.RegularExpressions;
 using Interview.Architecture.Tests;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Leaks;
 using Interview.Data.Sessions;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Leaks;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Visitors;
 using Interview.Questions;

@@ -1,4 +1,4 @@
-using Interview.Data.Teams.Members;
+using Interview.Data.Hiring.Members;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 

@@ -1,7 +1,7 @@
 using Bunit;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Members;
-using Interview.Data.Teams.TeamQuestions;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Members;
+using Interview.Data.Hiring.TeamQuestions;
 using Interview.Web.Accounts.Access;
 using Interview.Web.Hiring.TeamQuestions;
 using Interview.Web.Tests.Hosting;

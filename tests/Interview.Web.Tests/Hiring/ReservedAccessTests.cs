@@ -1,6 +1,6 @@
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Members;
-using Interview.Data.Teams.Sets;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Members;
+using Interview.Data.Hiring.Sets;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Questions;
 using Interview.Web.Hiring;

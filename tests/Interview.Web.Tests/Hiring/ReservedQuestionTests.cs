@@ -1,10 +1,10 @@
 using System.Net;
 using System.Text.RegularExpressions;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Members;
+using Interview.Data.Hiring.Sets;
 using Interview.Data.Learning;
 using Interview.Data.Sessions;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Members;
-using Interview.Data.Teams.Sets;
 using Interview.Data.Visitors;
 using Interview.Questions;
 using Interview.Questions.Checking;

@@ -1,7 +1,7 @@
 using System.Net;
 using AngleSharp.Html.Dom;
+using Interview.Data.Hiring.Assessing;
 using Interview.Data.Sessions;
-using Interview.Data.Teams.Assessing;
 using Interview.Questions.Tests;
 using Interview.Web.Hiring.Sets;
 using Interview.Web.Hiring.TeamQuestions;

@@ -1,9 +1,9 @@
 using Bunit;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Members;
+using Interview.Data.Hiring.Sets;
+using Interview.Data.Hiring.TeamQuestions;
 using Interview.Data.Questions;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Members;
-using Interview.Data.Teams.Sets;
-using Interview.Data.Teams.TeamQuestions;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Questions.Kinds.Open;
 using Interview.Questions.Tests;

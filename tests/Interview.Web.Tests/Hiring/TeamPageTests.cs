@@ -1,9 +1,9 @@
 using System.Net;
 using AngleSharp.Html.Dom;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Keys;
-using Interview.Data.Teams.Sets;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Api;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Sets;
 using Interview.Web.Hiring.Api;
 using Interview.Web.Hiring.Sets;
 using Interview.Web.Tests.Accounts;

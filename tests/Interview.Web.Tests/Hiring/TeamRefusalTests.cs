@@ -1,5 +1,5 @@
 using System.Net;
-using Interview.Data.Teams;
+using Interview.Data.Hiring;
 using Interview.Web.Hiring;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;

@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Net;
+using Interview.Data.Hiring.Api;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Webhooks;
 using Interview.Data.Sessions;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Keys;
-using Interview.Data.Teams.Webhooks;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Visitors;
 using Interview.Web.Hiring.Webhooks;

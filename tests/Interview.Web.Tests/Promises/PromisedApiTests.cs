@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
 using Interview.Architecture.Tests;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.PassingScores;
-using Interview.Data.Teams.Reports;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.PassingScores;
+using Interview.Data.Hiring.Reports;
 using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Promises;

@@ -1,6 +1,6 @@
 using AngleSharp.Html.Dom;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Trackers;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Integrations;
 using Interview.Web.Tests.Hiring.Reports;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Interviews.Room;

@@ -1,6 +1,6 @@
 using System.Net;
 using Interview.Architecture.Tests;
-using Interview.Data.Teams.Assessing;
+using Interview.Data.Hiring.Assessing;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Web.Tests.Hiring;
@@ -78,7 +78,7 @@ public sealed class FailedSaveTestsOnPostgreSql(OwnServer server)
         return (await seats.Find(user.Id, link.Candidate, Cancel))!;
     }
 
-    private static async Task<Data.Teams.Reports.Evidence> WaitForClockChange(OperatedApp app, Seat seat)
+    private static async Task<Data.Hiring.Reports.Evidence> WaitForClockChange(OperatedApp app, Seat seat)
     {
         using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(2));
         using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(50));

@@ -1,12 +1,12 @@
 using System.Net;
 using AngleSharp.Dom;
-using Interview.Data.Teams;
+using Interview.Data.Hiring;
 using Interview.Web.Tests.Hiring;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Library.Questions;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;
-using TeamStore = Interview.Data.Teams.Members.TeamStore;
+using TeamStore = Interview.Data.Hiring.Members.TeamStore;
 
 namespace Interview.Web.Tests.Site;
 

@@ -1,5 +1,5 @@
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Messages;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Messages;
 using Interview.Web.Hiring.Inviting;
 
 namespace Interview.Web.UnitTests.Hiring;

@@ -1,4 +1,4 @@
-using Interview.Data.Teams.Sets;
+using Interview.Data.Hiring.Sets;
 using Interview.Web.Hiring.Sets;
 
 namespace Interview.Web.UnitTests.Hiring;

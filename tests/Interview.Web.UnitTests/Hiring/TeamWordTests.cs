@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Sets;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Sets;
 using Interview.Questions.Tests;
 using Interview.Web.Hiring;
 using Interview.Web.Hiring.Sets;

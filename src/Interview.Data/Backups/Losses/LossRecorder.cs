@@ -1,6 +1,6 @@
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Assessing;
 using Interview.Data.Model;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Assessing;
 
 namespace Interview.Data.Backups.Losses;
 

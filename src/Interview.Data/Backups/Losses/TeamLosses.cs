@@ -1,5 +1,5 @@
+using Interview.Data.Hiring;
 using Interview.Data.Model;
-using Interview.Data.Teams;
 
 namespace Interview.Data.Backups.Losses;
 

@@ -1,10 +1,10 @@
 using Interview.Data.Emails;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.PassingScores;
+using Interview.Data.Hiring.Reports;
+using Interview.Data.Hiring.Webhooks;
 using Interview.Data.Model;
 using Interview.Data.Partners;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.PassingScores;
-using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Webhooks;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Backups.Messages;

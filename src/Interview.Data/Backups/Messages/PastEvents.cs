@@ -1,7 +1,7 @@
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Webhooks;
 using Interview.Data.Model;
 using Interview.Data.Sessions;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Webhooks;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Backups.Messages;

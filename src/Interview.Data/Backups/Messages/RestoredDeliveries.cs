@@ -1,6 +1,6 @@
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Webhooks;
 using Interview.Data.Model;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Webhooks;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Backups.Messages;

@@ -1,6 +1,6 @@
 using Interview.Data.Emails;
+using Interview.Data.Hiring.Assessing;
 using Interview.Data.Model;
-using Interview.Data.Teams.Assessing;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Backups.Messages;

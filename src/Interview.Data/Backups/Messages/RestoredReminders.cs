@@ -1,7 +1,7 @@
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Messages;
+using Interview.Data.Hiring.Records;
 using Interview.Data.Model;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Messages;
-using Interview.Data.Teams.Records;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Backups.Messages;

@@ -1,6 +1,6 @@
 using Interview.Data.Emails;
+using Interview.Data.Hiring.Reports;
 using Interview.Data.Model;
-using Interview.Data.Teams.Reports;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Backups.Messages;

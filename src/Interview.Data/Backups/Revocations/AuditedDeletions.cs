@@ -1,7 +1,7 @@
 using Interview.Data.Accounts;
 using Interview.Data.Deletions;
+using Interview.Data.Hiring;
 using Interview.Data.Model;
-using Interview.Data.Teams;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Backups.Revocations;

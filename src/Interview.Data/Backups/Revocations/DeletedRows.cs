@@ -1,13 +1,13 @@
 using Interview.Data.Accounts;
 using Interview.Data.Bookmarks;
 using Interview.Data.Deletions;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Members;
+using Interview.Data.Hiring.Messages;
+using Interview.Data.Hiring.Sets;
 using Interview.Data.Mocks;
 using Interview.Data.Model;
 using Interview.Data.Questions;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Members;
-using Interview.Data.Teams.Messages;
-using Interview.Data.Teams.Sets;
 using Interview.Mocks.Sessions;
 using Microsoft.EntityFrameworkCore;
 

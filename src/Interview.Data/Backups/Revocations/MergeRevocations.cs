@@ -1,7 +1,7 @@
 using Interview.Data.Accounts;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Members;
 using Interview.Data.Model;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Members;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Backups.Revocations;

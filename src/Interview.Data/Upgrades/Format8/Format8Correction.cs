@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Interview.Data.Teams.Reports;
+using Interview.Data.Hiring.Reports;
 using Interview.Questions;
 
 namespace Interview.Data.Upgrades;

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Updates;
+using Interview.Data.Hiring.Reports;
+using Interview.Data.Hiring.Sets.Updating;
 using Interview.Questions;
 using Interview.Questions.Kinds.Code;
 using Interview.Questions.Kinds.Open;

@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Reports;
+using Interview.Data.Hiring.TeamQuestions;
 using Interview.Data.Model;
 using Interview.Data.Sessions;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.TeamQuestions;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;
 

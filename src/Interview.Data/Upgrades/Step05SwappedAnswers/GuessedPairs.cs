@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Interview.Data.Teams.Reports;
+using Interview.Data.Hiring.Reports;
 using Interview.Questions;
 using Interview.Questions.Kinds;
 

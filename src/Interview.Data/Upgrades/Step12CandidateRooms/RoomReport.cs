@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Interview.Data.Teams.Interviews;
+using Interview.Data.Hiring.Interviewing;
 using Interview.Mocks.Reports;
 using Interview.Mocks.Sessions;
 using Interview.Questions;

@@ -1,9 +1,9 @@
 using System.Text.Json;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Interviewing;
 using Interview.Data.Mocks;
 using Interview.Data.Model;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Interviews;
 using Interview.Data.Upgrades.CandidateRooms;
 using Interview.Mocks.Sessions;
 using Interview.Questions;

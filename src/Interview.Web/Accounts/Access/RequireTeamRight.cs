@@ -1,4 +1,4 @@
-using Interview.Data.Teams;
+using Interview.Data.Hiring;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Accounts.Access;

@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Security.Claims;
 using Interview.Data.Accounts;
+using Interview.Data.Hiring.Members;
 using Interview.Data.Preferences;
-using Interview.Data.Teams.Members;
 using Interview.Web.Accounts.Access;
 using Interview.Web.Accounts.Authenticators;
 using Interview.Web.Accounts.Logging;

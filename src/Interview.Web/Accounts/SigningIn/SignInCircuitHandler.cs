@@ -1,6 +1,6 @@
 using System.Security.Claims;
 using Interview.Data;
-using Interview.Data.Teams.Members;
+using Interview.Data.Hiring.Members;
 using Interview.Web.Accounts.Access;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Components.Authorization;

@@ -1,7 +1,7 @@
 using System.ComponentModel;
 using System.Text.Json.Serialization;
 using Interview.Data.Emails;
-using Interview.Data.Teams.Assessing;
+using Interview.Data.Hiring.Assessing;
 using Interview.Web.Hiring.Inviting;
 
 namespace Interview.Web.Hiring.Api;

@@ -1,4 +1,4 @@
-using Interview.Data.Teams.Keys;
+using Interview.Data.Hiring.Api;
 using Interview.Web.Hiring.Api.Trackers;
 using Microsoft.AspNetCore.Authentication;
 

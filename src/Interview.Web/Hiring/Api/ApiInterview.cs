@@ -1,6 +1,6 @@
 using System.ComponentModel;
 using System.Text.Json;
-using Interview.Data.Teams.Interviews;
+using Interview.Data.Hiring.Interviewing;
 
 namespace Interview.Web.Hiring.Api;
 

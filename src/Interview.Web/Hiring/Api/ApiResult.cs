@@ -1,5 +1,5 @@
 using System.ComponentModel;
-using Interview.Data.Teams.Reports;
+using Interview.Data.Hiring.Reports;
 using Interview.Questions;
 using Interview.Web.Hiring.Reports;
 

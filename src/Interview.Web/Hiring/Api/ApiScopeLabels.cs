@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Interview.Data.Teams.Keys;
+using Interview.Data.Hiring.Api;
 
 namespace Interview.Web.Hiring.Api;
 

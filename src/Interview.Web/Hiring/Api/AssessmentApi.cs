@@ -1,5 +1,5 @@
 using System.ComponentModel;
-using Interview.Data.Teams.Assessing;
+using Interview.Data.Hiring.Assessing;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Interview.Web.Hiring.Api;

@@ -1,7 +1,7 @@
 using System.ComponentModel;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Keys;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Api;
+using Interview.Data.Hiring.Assessing;
 using Interview.Web.Hiring.Inviting;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;

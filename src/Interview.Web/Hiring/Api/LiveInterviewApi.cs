@@ -1,5 +1,5 @@
-using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.Keys;
+using Interview.Data.Hiring.Api;
+using Interview.Data.Hiring.Interviewing;
 using Interview.Web.Hiring.Interviewing;
 using Interview.Web.Shared.Configuration;
 using Microsoft.AspNetCore.Http.HttpResults;

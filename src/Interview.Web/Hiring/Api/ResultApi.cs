@@ -1,5 +1,5 @@
-using Interview.Data.Teams.Keys;
-using Interview.Data.Teams.Reports;
+using Interview.Data.Hiring.Api;
+using Interview.Data.Hiring.Reports;
 using Interview.Questions;
 using Interview.Web.Hiring.People;
 using Interview.Web.Shared.Configuration;

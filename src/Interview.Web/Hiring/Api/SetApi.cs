@@ -1,6 +1,6 @@
 using System.ComponentModel;
-using Interview.Data.Teams.Keys;
-using Interview.Data.Teams.Sets;
+using Interview.Data.Hiring.Api;
+using Interview.Data.Hiring.Sets;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Interview.Web.Hiring.Api;

@@ -1,4 +1,4 @@
-using Interview.Data.Teams.Webhooks;
+using Interview.Data.Hiring.Webhooks;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.OpenApi;
 

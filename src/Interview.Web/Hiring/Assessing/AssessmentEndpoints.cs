@@ -1,5 +1,5 @@
-using Interview.Data.Teams;
-using Interview.Data.Teams.Assessing;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Assessing;
 using Interview.Data.Visitors;
 using Interview.Web.Accounts.Forms;
 using Interview.Web.Shared;

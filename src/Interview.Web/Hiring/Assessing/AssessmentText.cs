@@ -1,7 +1,7 @@
 using System.Globalization;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Reports;
 using Interview.Data.Preferences;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Reports;
 using Interview.Playback.Formatting;
 using Interview.Web.Shared.Controls;
 

@@ -1,5 +1,5 @@
 using Interview.Data;
-using Interview.Data.Teams.Assessing;
+using Interview.Data.Hiring.Assessing;
 using Interview.Web.Study.Quizzes;
 using Microsoft.AspNetCore.Components;
 

@@ -1,7 +1,7 @@
 using Interview.Data.Emails;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Messages;
-using Interview.Data.Teams.Reports;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Messages;
+using Interview.Data.Hiring.Reports;
 using Interview.Web.Accounts.Emails;
 using Interview.Web.Hiring.Assessing;
 using Interview.Web.Hiring.Inviting;

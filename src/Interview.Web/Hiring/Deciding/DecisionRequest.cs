@@ -1,5 +1,5 @@
-using Interview.Data.Teams.People.Table;
-using Interview.Data.Teams.Reports;
+using Interview.Data.Hiring.People.Table;
+using Interview.Data.Hiring.Reports;
 
 namespace Interview.Web.Hiring.Deciding;
 

@@ -1,7 +1,7 @@
-using Interview.Data.Teams;
-using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.People.Table;
-using Interview.Data.Teams.Reports;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Interviewing;
+using Interview.Data.Hiring.People.Table;
+using Interview.Data.Hiring.Reports;
 
 namespace Interview.Web.Hiring.Deciding;
 

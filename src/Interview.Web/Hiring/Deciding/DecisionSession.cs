@@ -1,8 +1,8 @@
 using Interview.Data.Emails;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Messages;
-using Interview.Data.Teams.People.Table;
-using Interview.Data.Teams.Reports;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Messages;
+using Interview.Data.Hiring.People.Table;
+using Interview.Data.Hiring.Reports;
 
 namespace Interview.Web.Hiring.Deciding;
 

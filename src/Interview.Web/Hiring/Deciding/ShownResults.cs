@@ -1,6 +1,6 @@
 using System.Globalization;
-using Interview.Data.Teams.People.Table;
-using Interview.Data.Teams.Reports;
+using Interview.Data.Hiring.People.Table;
+using Interview.Data.Hiring.Reports;
 
 namespace Interview.Web.Hiring.Deciding;
 

@@ -1,6 +1,6 @@
-using Interview.Data.Teams;
-using Interview.Data.Teams.Grading;
-using Interview.Data.Teams.Reports;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Grading;
+using Interview.Data.Hiring.Reports;
 using Interview.Web.Shared;
 using Interview.Web.Shared.Errors;
 using Microsoft.AspNetCore.Mvc;

@@ -1,4 +1,4 @@
-using Interview.Data.Teams.Keys;
+using Interview.Data.Hiring.Api;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Hiring.Integrations;

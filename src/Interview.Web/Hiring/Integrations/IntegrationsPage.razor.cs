@@ -1,4 +1,4 @@
-using Interview.Data.Teams.Trackers;
+using Interview.Data.Hiring.Integrations;
 using Interview.Web.Hiring.Inviting;
 using Interview.Web.Shared.Configuration;
 using Microsoft.AspNetCore.Components;

@@ -1,5 +1,5 @@
-using Interview.Data.Teams;
-using Interview.Data.Teams.Webhooks;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Webhooks;
 using Interview.Web.Hiring.Webhooks;
 using Microsoft.AspNetCore.Components;
 

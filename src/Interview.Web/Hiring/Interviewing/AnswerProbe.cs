@@ -1,4 +1,4 @@
-using Interview.Data.Teams.Interviews;
+using Interview.Data.Hiring.Interviewing;
 using Interview.Questions;
 using Interview.Questions.Checking;
 using Interview.Questions.Kinds;

@@ -1,4 +1,4 @@
-using Interview.Data.Teams.Interviews;
+using Interview.Data.Hiring.Interviewing;
 using Interview.Web.Shared.Controls;
 
 namespace Interview.Web.Hiring.Interviewing;

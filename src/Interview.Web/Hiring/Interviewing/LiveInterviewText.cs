@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.Messages;
+using Interview.Data.Hiring.Interviewing;
+using Interview.Data.Hiring.Messages;
 using Interview.Playback.Formatting;
 using Interview.Questions;
 using Interview.Questions.Kinds.Open;

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using Interview.Data.Teams.Interviews;
+using Interview.Data.Hiring.Interviewing;
 using Interview.Web.Shared;
 
 namespace Interview.Web.Hiring.Interviewing;

@@ -1,6 +1,6 @@
 using Interview.Data.Drafts;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Interviews;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Interviewing;
 using Interview.Web.Shared.Drafts;
 using Microsoft.AspNetCore.Components;
 

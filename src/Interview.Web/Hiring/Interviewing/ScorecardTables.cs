@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using Interview.Data.Teams.Interviews;
+using Interview.Data.Hiring.Interviewing;
 using Interview.Web.Hiring.Reports;
 
 namespace Interview.Web.Hiring.Interviewing;

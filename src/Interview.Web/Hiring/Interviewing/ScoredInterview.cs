@@ -1,5 +1,5 @@
-using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.Reports;
+using Interview.Data.Hiring.Interviewing;
+using Interview.Data.Hiring.Reports;
 
 namespace Interview.Web.Hiring.Interviewing;
 

@@ -1,7 +1,7 @@
 using Interview.Data.Drafts;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Interviewing;
 using Interview.Data.Mocks;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Interviews;
 using Interview.Web.Shared;
 using Interview.Web.Shared.Drafts;
 using Microsoft.AspNetCore.Mvc;

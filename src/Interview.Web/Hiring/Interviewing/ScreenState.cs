@@ -1,5 +1,5 @@
 using System.Globalization;
-using Interview.Data.Teams.Interviews;
+using Interview.Data.Hiring.Interviewing;
 
 namespace Interview.Web.Hiring.Interviewing;
 

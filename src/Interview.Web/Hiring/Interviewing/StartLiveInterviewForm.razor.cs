@@ -1,7 +1,7 @@
-using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.Members;
-using Interview.Data.Teams.People;
-using Interview.Data.Teams.Sets;
+using Interview.Data.Hiring.Interviewing;
+using Interview.Data.Hiring.Members;
+using Interview.Data.Hiring.People;
+using Interview.Data.Hiring.Sets;
 using Interview.Questions;
 using Interview.Web.Shared.Controls;
 using Microsoft.AspNetCore.Components;

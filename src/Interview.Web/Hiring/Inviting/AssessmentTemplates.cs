@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using Interview.Data.Teams.Members;
-using Interview.Data.Teams.Sets;
+using Interview.Data.Hiring.Members;
+using Interview.Data.Hiring.Sets;
 using Interview.Questions;
 using Interview.Questions.Kinds.Code;
 using Interview.Questions.Reading;

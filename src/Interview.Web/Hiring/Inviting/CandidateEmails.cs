@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Interview.Data.Emails;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Messages;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Messages;
 using Interview.Web.Hiring.Assessing;
 
 namespace Interview.Web.Hiring.Inviting;

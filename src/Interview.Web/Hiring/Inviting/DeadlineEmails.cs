@@ -1,7 +1,7 @@
 using Interview.Data.Emails;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Messages;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Messages;
 using Interview.Web.Accounts.Emails;
 
 namespace Interview.Web.Hiring.Inviting;

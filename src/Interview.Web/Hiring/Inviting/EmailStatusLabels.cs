@@ -1,5 +1,5 @@
 using Interview.Data.Emails;
-using Interview.Data.Teams.Assessing;
+using Interview.Data.Hiring.Assessing;
 using Interview.Playback.Formatting;
 
 namespace Interview.Web.Hiring.Inviting;

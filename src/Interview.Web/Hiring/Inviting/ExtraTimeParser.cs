@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Interview.Data.Teams.Assessing;
+using Interview.Data.Hiring.Assessing;
 
 namespace Interview.Web.Hiring.Inviting;
 

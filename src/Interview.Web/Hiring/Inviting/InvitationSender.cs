@@ -1,9 +1,9 @@
-using Interview.Data.Teams;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Keys;
-using Interview.Data.Teams.Members;
-using Interview.Data.Teams.Messages;
-using Interview.Data.Teams.Sets;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Api;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Members;
+using Interview.Data.Hiring.Messages;
+using Interview.Data.Hiring.Sets;
 using Interview.Web.Accounts.Emails;
 using Interview.Web.Hiring.Assessing;
 using Interview.Web.Shared.Configuration;

@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Keys;
+using Interview.Data.Hiring.Api;
+using Interview.Data.Hiring.Assessing;
 using Interview.Playback.Formatting;
 using Interview.Web.Library.Questions.Own;
 using Interview.Web.Shared;

@@ -1,10 +1,10 @@
 using System.Security.Cryptography;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Keys;
-using Interview.Data.Teams.Messages;
-using Interview.Data.Teams.People;
-using Interview.Data.Teams.Sets;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Api;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Messages;
+using Interview.Data.Hiring.People;
+using Interview.Data.Hiring.Sets;
 using Interview.Web.Shared.Drafts;
 using Microsoft.AspNetCore.Components;
 

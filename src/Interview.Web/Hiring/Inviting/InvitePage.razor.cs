@@ -1,6 +1,6 @@
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Messages;
-using Interview.Data.Teams.Sets;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Messages;
+using Interview.Data.Hiring.Sets;
 using Interview.Playback.Formatting;
 using Interview.Web.Shared;
 using Interview.Web.Shared.Controls;

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using CsvHelper;
-using Interview.Data.Teams.Assessing;
+using Interview.Data.Hiring.Assessing;
 using Interview.Web.Accounts.Forms;
 
 namespace Interview.Web.Hiring.Inviting;

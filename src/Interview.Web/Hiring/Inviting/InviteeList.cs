@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Interview.Data.Teams.Assessing;
+using Interview.Data.Hiring.Assessing;
 using Interview.Exchange;
 using Interview.Exchange.Tables;
 

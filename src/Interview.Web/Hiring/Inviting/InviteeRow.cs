@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Assessing;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Assessing;
 
 namespace Interview.Web.Hiring.Inviting;
 

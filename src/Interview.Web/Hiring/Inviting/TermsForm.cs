@@ -1,6 +1,6 @@
-using Interview.Data.Teams;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Sets;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Sets;
 using Interview.Playback.Formatting;
 using Interview.Web.Accounts.Forms;
 using Interview.Web.Shared;

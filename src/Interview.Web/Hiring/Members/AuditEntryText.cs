@@ -1,8 +1,8 @@
-using Interview.Data.Teams;
-using Interview.Data.Teams.Members;
-using Interview.Data.Teams.Records;
-using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Updates;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Members;
+using Interview.Data.Hiring.Records;
+using Interview.Data.Hiring.Reports;
+using Interview.Data.Hiring.Sets.Updating;
 using Interview.Web.Shared;
 using Interview.Web.Shared.Controls;
 

@@ -1,5 +1,5 @@
 using Interview.Data.Emails;
-using Interview.Data.Teams;
+using Interview.Data.Hiring;
 
 namespace Interview.Web.Hiring.Members;
 

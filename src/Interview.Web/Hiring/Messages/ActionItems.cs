@@ -1,6 +1,6 @@
-using Interview.Data.Teams.Grading;
-using Interview.Data.Teams.Messages;
-using Interview.Data.Teams.PassingScores;
+using Interview.Data.Hiring.Grading;
+using Interview.Data.Hiring.Messages;
+using Interview.Data.Hiring.PassingScores;
 using Interview.Playback.Formatting;
 using Interview.Web.Hiring.PassingScores;
 using Interview.Web.Hiring.People;

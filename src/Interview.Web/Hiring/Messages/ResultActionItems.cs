@@ -1,9 +1,9 @@
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.Messages;
-using Interview.Data.Teams.People.Table;
-using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Updates;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Interviewing;
+using Interview.Data.Hiring.Messages;
+using Interview.Data.Hiring.People.Table;
+using Interview.Data.Hiring.Reports;
+using Interview.Data.Hiring.Sets.Updating;
 using Interview.Playback.Formatting;
 
 namespace Interview.Web.Hiring.Messages;

@@ -1,7 +1,7 @@
 using Interview.Data.Emails;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Members;
-using Interview.Data.Teams.Messages;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Members;
+using Interview.Data.Hiring.Messages;
 using Interview.Playback.Formatting;
 using Interview.Web.Accounts.Emails;
 using Interview.Web.Hiring.Assessing;

@@ -1,4 +1,4 @@
-using Interview.Data.Teams.PassingScores;
+using Interview.Data.Hiring.PassingScores;
 using Interview.Web.Shared;
 using Microsoft.AspNetCore.Mvc;
 

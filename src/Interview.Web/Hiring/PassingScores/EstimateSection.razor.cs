@@ -1,4 +1,4 @@
-using Interview.Data.Teams.PassingScores;
+using Interview.Data.Hiring.PassingScores;
 using Interview.Playback.Formatting;
 using Interview.Web.Shared;
 using Microsoft.AspNetCore.Components;

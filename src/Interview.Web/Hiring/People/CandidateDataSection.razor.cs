@@ -1,8 +1,8 @@
-using Interview.Data.Teams;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.Members;
-using Interview.Data.Teams.People;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Interviewing;
+using Interview.Data.Hiring.Members;
+using Interview.Data.Hiring.People;
 using Interview.Playback.Formatting;
 using Interview.Web.Hiring.Inviting;
 using Interview.Web.Shared.Controls;

@@ -1,5 +1,5 @@
-using Interview.Data.Teams.People;
-using Interview.Data.Teams.People.Table;
+using Interview.Data.Hiring.People;
+using Interview.Data.Hiring.People.Table;
 
 namespace Interview.Web.Hiring.People;
 

@@ -1,6 +1,6 @@
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.People.Table;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Interviewing;
+using Interview.Data.Hiring.People.Table;
 using Interview.Web.Hiring.People.Table;
 using Microsoft.AspNetCore.Components;
 

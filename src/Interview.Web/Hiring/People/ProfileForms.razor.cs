@@ -1,5 +1,5 @@
-using Interview.Data.Teams;
-using Interview.Data.Teams.People;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.People;
 using Interview.Web.Shared.Controls;
 using Microsoft.AspNetCore.Components;
 

@@ -1,5 +1,5 @@
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.People;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.People;
 using Interview.Playback.Formatting;
 
 namespace Interview.Web.Hiring.People;

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text;
-using Interview.Data.Teams.Records;
+using Interview.Data.Hiring.Records;
 
 namespace Interview.Web.Hiring.Records;
 

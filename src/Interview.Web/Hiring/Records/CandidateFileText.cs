@@ -1,9 +1,9 @@
-using Interview.Data.Teams;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.Members;
-using Interview.Data.Teams.Records;
-using Interview.Data.Teams.Reports;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Interviewing;
+using Interview.Data.Hiring.Members;
+using Interview.Data.Hiring.Records;
+using Interview.Data.Hiring.Reports;
 using Interview.Mocks.Whiteboards;
 using Interview.Playback.Formatting;
 using Interview.Web.Hiring.Assessing;

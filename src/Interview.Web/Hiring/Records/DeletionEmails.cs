@@ -1,7 +1,7 @@
 using System.Globalization;
 using Interview.Data;
 using Interview.Data.Emails;
-using Interview.Data.Teams.Records;
+using Interview.Data.Hiring.Records;
 using Interview.Playback.Formatting;
 using Interview.Web.Accounts.Emails;
 using Interview.Web.Shared.Configuration;

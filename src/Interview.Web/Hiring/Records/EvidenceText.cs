@@ -1,5 +1,5 @@
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Reports;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Reports;
 using Interview.Playback.Formatting;
 using Interview.Web.Shared.Controls;
 

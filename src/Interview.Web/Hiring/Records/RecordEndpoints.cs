@@ -1,6 +1,6 @@
-using Interview.Data.Teams;
-using Interview.Data.Teams.Members;
-using Interview.Data.Teams.Records;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Members;
+using Interview.Data.Hiring.Records;
 using Interview.Web.Hiring.Assessing;
 using Interview.Web.Hiring.Reports;
 using Interview.Web.Shared.Visitors;

@@ -1,6 +1,6 @@
 using System.Globalization;
-using Interview.Data.Teams.Members;
-using Interview.Data.Teams.Records;
+using Interview.Data.Hiring.Members;
+using Interview.Data.Hiring.Records;
 using Interview.Web.Hiring.Members;
 using Interview.Web.Hiring.Reports;
 

@@ -1,5 +1,5 @@
-using Interview.Data.Teams.PassingScores;
-using Interview.Data.Teams.Records;
+using Interview.Data.Hiring.PassingScores;
+using Interview.Data.Hiring.Records;
 using Interview.Playback.Formatting;
 
 namespace Interview.Web.Hiring.Records;

@@ -1,5 +1,5 @@
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Leaks;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Leaks;
 using Interview.Questions;
 using Interview.Questions.Kinds;
 using Microsoft.AspNetCore.Components;

@@ -1,5 +1,5 @@
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Reports;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Reports;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Hiring.Reports;

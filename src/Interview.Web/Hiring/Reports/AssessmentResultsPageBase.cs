@@ -1,4 +1,4 @@
-using Interview.Data.Teams.Assessing;
+using Interview.Data.Hiring.Assessing;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Hiring.Reports;

@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.People;
-using Interview.Data.Teams.Reports;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Interviewing;
+using Interview.Data.Hiring.People;
+using Interview.Data.Hiring.Reports;
 using Interview.Mocks.Sessions;
 using Interview.Playback.Formatting;
 using Interview.Practice;

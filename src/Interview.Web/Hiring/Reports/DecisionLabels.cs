@@ -1,6 +1,6 @@
 using Interview.Data.Emails;
-using Interview.Data.Teams.Messages;
-using Interview.Data.Teams.Reports;
+using Interview.Data.Hiring.Messages;
+using Interview.Data.Hiring.Reports;
 using Interview.Web.Hiring.Inviting;
 
 namespace Interview.Web.Hiring.Reports;

@@ -1,7 +1,7 @@
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.People;
-using Interview.Data.Teams.Reports;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Interviewing;
+using Interview.Data.Hiring.People;
+using Interview.Data.Hiring.Reports;
 
 namespace Interview.Web.Hiring.Reports;
 

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Interview.Data.Teams.Reports;
+using Interview.Data.Hiring.Reports;
 using Interview.Playback.Formatting;
 using Interview.Web.Shared;
 using Interview.Web.Shared.Controls;

@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.People;
-using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Sets;
+using Interview.Data.Hiring.Interviewing;
+using Interview.Data.Hiring.People;
+using Interview.Data.Hiring.Reports;
+using Interview.Data.Hiring.Sets;
 using Interview.Questions;
 using Interview.Web.Hiring.Interviewing;
 using Interview.Web.Hiring.Records;

@@ -1,4 +1,4 @@
-using Interview.Data.Teams.Leaks;
+using Interview.Data.Hiring.Leaks;
 using Interview.Playback.Formatting;
 using Interview.Web.Shared.Controls;
 

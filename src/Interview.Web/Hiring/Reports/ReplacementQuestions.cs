@@ -1,5 +1,5 @@
-using Interview.Data.Teams.Leaks;
-using Interview.Data.Teams.Sets;
+using Interview.Data.Hiring.Leaks;
+using Interview.Data.Hiring.Sets;
 using Interview.Questions;
 
 namespace Interview.Web.Hiring.Reports;

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Members;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Members;
 
 namespace Interview.Web.Hiring.Reports;
 

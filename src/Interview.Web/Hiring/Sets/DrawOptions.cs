@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Interview.Data.Teams.Sets;
+using Interview.Data.Hiring.Sets;
 using Interview.Mocks.Sessions;
 using Interview.Questions;
 using Interview.Web.Shared.Controls;

@@ -1,4 +1,4 @@
-using Interview.Data.Teams.Sets;
+using Interview.Data.Hiring.Sets;
 using Interview.Questions;
 using Interview.Questions.Kinds;
 using Interview.Questions.Kinds.Code;

@@ -1,5 +1,5 @@
-using Interview.Data.Teams;
-using Interview.Data.Teams.Sets;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Sets;
 
 namespace Interview.Web.Hiring.Sets;
 

@@ -1,7 +1,7 @@
 using System.Collections.Frozen;
-using Interview.Data.Teams.Members;
-using Interview.Data.Teams.Sets;
-using Interview.Data.Teams.TeamQuestions;
+using Interview.Data.Hiring.Members;
+using Interview.Data.Hiring.Sets;
+using Interview.Data.Hiring.TeamQuestions;
 using Interview.Mocks.Sessions;
 using Interview.Playback.Formatting;
 using Interview.Questions;

@@ -1,5 +1,5 @@
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Sets;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Sets;
 using Interview.Playback.Formatting;
 using Interview.Web.Hiring.Messages;
 using Interview.Web.Shared.Controls;

@@ -1,5 +1,5 @@
+using Interview.Data.Hiring.Sets;
 using Interview.Data.Sessions;
-using Interview.Data.Teams.Sets;
 using Interview.Questions;
 
 namespace Interview.Web.Hiring.Sets;

@@ -1,4 +1,4 @@
-using Interview.Data.Teams.Assessing;
+using Interview.Data.Hiring.Assessing;
 using Interview.Playback.Formatting;
 using Interview.Web.Shared.Controls;
 

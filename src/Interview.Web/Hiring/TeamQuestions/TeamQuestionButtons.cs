@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Members;
-using Interview.Data.Teams.TeamQuestions;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Members;
+using Interview.Data.Hiring.TeamQuestions;
 
 namespace Interview.Web.Hiring.TeamQuestions;
 

@@ -1,7 +1,7 @@
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Reports;
+using Interview.Data.Hiring.TeamQuestions;
 using Interview.Data.Questions;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.TeamQuestions;
 using Interview.Web.Hiring.TeamQuestions.Editing;
 using Microsoft.AspNetCore.Mvc;
 

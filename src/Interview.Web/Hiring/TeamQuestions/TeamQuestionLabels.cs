@@ -1,5 +1,5 @@
-using Interview.Data.Teams.Members;
-using Interview.Data.Teams.TeamQuestions;
+using Interview.Data.Hiring.Members;
+using Interview.Data.Hiring.TeamQuestions;
 
 namespace Interview.Web.Hiring.TeamQuestions;
 

@@ -1,6 +1,6 @@
-using Interview.Data.Teams;
-using Interview.Data.Teams.Members;
-using Interview.Data.Teams.TeamQuestions;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Members;
+using Interview.Data.Hiring.TeamQuestions;
 using Interview.Playback.Formatting;
 using Interview.Web.Hiring.Sets;
 using Interview.Web.Hiring.Sets.Adding;

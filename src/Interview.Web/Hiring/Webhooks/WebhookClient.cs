@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
-using Interview.Data.Teams.Webhooks;
+using Interview.Data.Hiring.Webhooks;
 using StandardWebhooks;
 
 namespace Interview.Web.Hiring.Webhooks;

@@ -1,5 +1,5 @@
 using Interview.Data;
-using Interview.Data.Teams.Webhooks;
+using Interview.Data.Hiring.Webhooks;
 using Interview.Web.Hiring.Api.Trackers;
 
 namespace Interview.Web.Hiring.Webhooks;

@@ -1,4 +1,4 @@
-using Interview.Data.Teams.Members;
+using Interview.Data.Hiring.Members;
 
 namespace Interview.Web.Site.Layout;
 

@@ -6,7 +6,7 @@ using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using CsvHelper;
 using Interview.Data.Accounts;
-using Interview.Data.Teams.Records;
+using Interview.Data.Hiring.Records;
 using Interview.Questions;
 using Interview.Web.Hiring.Records;
 using Interview.Web.Shared.Visitors;

@@ -1,5 +1,5 @@
+using Interview.Data.Hiring.Sets;
 using Interview.Data.Sessions;
-using Interview.Data.Teams.Sets;
 using Interview.Web.Study.Plans;
 
 namespace Interview.Web.Study.Quizzes;

@@ -1,5 +1,5 @@
+using Interview.Data.Hiring.Sets;
 using Interview.Data.Sessions;
-using Interview.Data.Teams.Sets;
 using Interview.Web.Study.Plans;
 using Interview.Web.Study.Quizzes;
 using Interview.Web.Study.Today;

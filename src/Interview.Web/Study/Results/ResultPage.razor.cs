@@ -1,7 +1,7 @@
 using Interview.Data.Code;
+using Interview.Data.Hiring.Sets;
 using Interview.Data.Preferences;
 using Interview.Data.Sessions;
-using Interview.Data.Teams.Sets;
 using Interview.Mocks.Sessions;
 using Interview.Playback.Formatting;
 using Interview.Web.Library.Questions;

@@ -1,6 +1,6 @@
 using System.Net;
 using AngleSharp.Html.Dom;
-using Interview.Data.Teams.Assessing;
+using Interview.Data.Hiring.Assessing;
 using Interview.Web.Hiring.Assessing;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;

@@ -1,7 +1,7 @@
 using System.Net;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Reports;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Reports;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 

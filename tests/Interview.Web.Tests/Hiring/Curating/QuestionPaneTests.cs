@@ -1,8 +1,8 @@
 using Bunit;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Members;
-using Interview.Data.Teams.Sets;
-using Interview.Data.Teams.TeamQuestions;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Members;
+using Interview.Data.Hiring.Sets;
+using Interview.Data.Hiring.TeamQuestions;
 using Interview.Questions.Kinds.Numeric;
 using Interview.Web.Hiring.TeamQuestions;
 using Interview.Web.Tests.Hosting;

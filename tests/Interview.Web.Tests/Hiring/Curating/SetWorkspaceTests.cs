@@ -1,6 +1,6 @@
 using Bunit;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Sets;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Sets;
 using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Hiring.Curating;

@@ -1,6 +1,6 @@
 using Bunit;
-using Interview.Data.Teams.Sets;
-using Interview.Data.Teams.TeamQuestions;
+using Interview.Data.Hiring.Sets;
+using Interview.Data.Hiring.TeamQuestions;
 using Interview.Web.Hiring.Sets.Workspace;
 using Interview.Web.Shared.Scheduling;
 using Interview.Web.Tests.Hosting;

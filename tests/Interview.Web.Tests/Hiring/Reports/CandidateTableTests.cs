@@ -1,8 +1,8 @@
 using AngleSharp.Dom;
 using Bunit;
 using Bunit.Rendering;
-using Interview.Data.Teams;
-using Interview.Data.Teams.People.Table;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.People.Table;
 using Interview.Questions.Kinds.Open;
 using Interview.Web.Hiring.People.Table;
 using Interview.Web.Shared.Mud;

@@ -1,7 +1,7 @@
 using System.Net;
 using AngleSharp.Html.Dom;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Leaks;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Leaks;
 using Interview.Questions;
 using Interview.Questions.Kinds.Open;
 using Interview.Web.Hiring.Reports;

@@ -1,6 +1,6 @@
 using AngleSharp.Html.Dom;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Sets;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Sets;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Questions.Tests;
 using Interview.Web.Tests.Hosting;

@@ -2,7 +2,7 @@ using System.Net;
 using System.Text.Json;
 using ClosedXML.Excel;
 using CsvHelper;
-using Interview.Data.Teams;
+using Interview.Data.Hiring;
 using Interview.Questions.Kinds.Open;
 using Interview.Web.Tests.Hosting;
 

@@ -1,8 +1,8 @@
 using System.Net;
 using AngleSharp.Dom;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Members;
-using Interview.Data.Teams.Sets;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Members;
+using Interview.Data.Hiring.Sets;
 using Interview.Web.Hiring.Sets;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;

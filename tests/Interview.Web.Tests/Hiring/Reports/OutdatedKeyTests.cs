@@ -1,6 +1,6 @@
-using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Sets;
-using Interview.Data.Teams.TeamQuestions;
+using Interview.Data.Hiring.Reports;
+using Interview.Data.Hiring.Sets;
+using Interview.Data.Hiring.TeamQuestions;
 using Interview.Web.Hiring.TeamQuestions;
 using Interview.Web.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;

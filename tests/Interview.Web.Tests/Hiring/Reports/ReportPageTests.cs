@@ -1,8 +1,8 @@
 using System.Net;
 using AngleSharp.Html.Dom;
 using CsvHelper;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Reports;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Reports;
 using Interview.Questions.Kinds.Open;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;

@@ -1,5 +1,5 @@
 using AngleSharp.Html.Dom;
-using Interview.Data.Teams;
+using Interview.Data.Hiring;
 using Interview.Web.Tests.Hiring.Updating;
 using Interview.Web.Tests.Hosting;
 

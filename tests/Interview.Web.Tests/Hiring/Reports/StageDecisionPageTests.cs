@@ -1,10 +1,10 @@
 using AngleSharp.Dom;
 using Bunit;
 using Bunit.Rendering;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.People.Table;
-using Interview.Data.Teams.Reports;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Interviewing;
+using Interview.Data.Hiring.People.Table;
+using Interview.Data.Hiring.Reports;
 using Interview.Questions.Kinds.Open;
 using Interview.Web.Hiring.People.Table;
 using Interview.Web.Shared.Mud;

@@ -1,6 +1,6 @@
-using Interview.Data.Teams;
-using Interview.Data.Teams.Members;
-using Interview.Data.Teams.Sets;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Members;
+using Interview.Data.Hiring.Sets;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hiring.Reports;
 using Interview.Web.Tests.Hosting;

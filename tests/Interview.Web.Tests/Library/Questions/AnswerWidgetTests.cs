@@ -1,6 +1,6 @@
 using AngleSharp.Html.Dom;
+using Interview.Data.Hiring.Assessing;
 using Interview.Data.Sessions;
-using Interview.Data.Teams.Assessing;
 using Interview.Practice.Choosing;
 using Interview.Questions;
 using Interview.Web.Study.Practice;

@@ -1,4 +1,4 @@
-using Interview.Data.Teams.Sets;
+using Interview.Data.Hiring.Sets;
 using Interview.Questions;
 using Interview.Web.Study.Practice;
 using Interview.Web.Study.Today;

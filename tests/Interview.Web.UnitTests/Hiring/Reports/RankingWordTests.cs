@@ -1,6 +1,6 @@
-using Interview.Data.Teams.PassingScores;
-using Interview.Data.Teams.People.Table;
-using Interview.Data.Teams.Reports;
+using Interview.Data.Hiring.PassingScores;
+using Interview.Data.Hiring.People.Table;
+using Interview.Data.Hiring.Reports;
 using Interview.Web.Hiring.PassingScores;
 using Interview.Web.Hiring.People.Table;
 

@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Trackers;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Integrations;
 using Interview.Web.Shared.Configuration;
 using Microsoft.AspNetCore.Http.HttpResults;
 

@@ -1,5 +1,5 @@
 using System.Text.Json.Serialization;
-using Interview.Data.Teams.Assessing;
+using Interview.Data.Hiring.Assessing;
 
 namespace Interview.Web.Hiring.Api.Trackers;
 

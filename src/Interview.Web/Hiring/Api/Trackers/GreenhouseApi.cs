@@ -1,5 +1,5 @@
 using System.Text.Json.Serialization;
-using Interview.Data.Teams.Trackers;
+using Interview.Data.Hiring.Integrations;
 using Interview.Web.Hiring.Webhooks;
 using Interview.Web.Shared.Configuration;
 using Microsoft.AspNetCore.Http.HttpResults;

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Trackers;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Integrations;
+using Interview.Data.Hiring.Reports;
 using Interview.Web.Hiring.Inviting;
 using Interview.Web.Hiring.People;
 using Interview.Web.Hiring.Records;

@@ -1,8 +1,8 @@
 using System.Net.Http.Headers;
 using System.Text;
 using System.Text.Json;
-using Interview.Data.Teams.Trackers;
-using Interview.Data.Teams.Webhooks;
+using Interview.Data.Hiring.Integrations;
+using Interview.Data.Hiring.Webhooks;
 using Interview.Web.Hiring.Webhooks;
 using Interview.Web.Shared.Configuration;
 

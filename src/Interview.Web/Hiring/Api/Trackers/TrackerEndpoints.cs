@@ -1,4 +1,4 @@
-using Interview.Data.Teams.Trackers;
+using Interview.Data.Hiring.Integrations;
 
 namespace Interview.Web.Hiring.Api.Trackers;
 

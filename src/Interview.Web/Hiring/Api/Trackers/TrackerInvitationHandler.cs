@@ -1,8 +1,8 @@
-using Interview.Data.Teams;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Keys;
-using Interview.Data.Teams.Members;
-using Interview.Data.Teams.Trackers;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Api;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Integrations;
+using Interview.Data.Hiring.Members;
 using Interview.Web.Hiring.Inviting;
 
 namespace Interview.Web.Hiring.Api.Trackers;

@@ -1,7 +1,7 @@
 using System.Globalization;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Members;
-using Interview.Data.Teams.People.Table;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Members;
+using Interview.Data.Hiring.People.Table;
 using Interview.Web.Hiring.Interviewing;
 using Interview.Web.Hiring.PassingScores;
 using Interview.Web.Hiring.Reports;

@@ -1,7 +1,7 @@
 using Interview.Data.Emails;
-using Interview.Data.Teams.Members;
-using Interview.Data.Teams.People.Table;
-using Interview.Data.Teams.Reports;
+using Interview.Data.Hiring.Members;
+using Interview.Data.Hiring.People.Table;
+using Interview.Data.Hiring.Reports;
 using Interview.Playback.Formatting;
 using Interview.Web.Hiring.Deciding;
 using Microsoft.AspNetCore.Components;

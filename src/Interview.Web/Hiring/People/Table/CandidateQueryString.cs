@@ -1,4 +1,4 @@
-using Interview.Data.Teams.People.Table;
+using Interview.Data.Hiring.People.Table;
 using Interview.Web.Shared.Controls;
 
 namespace Interview.Web.Hiring.People.Table;

@@ -1,7 +1,7 @@
-using Interview.Data.Teams;
-using Interview.Data.Teams.Members;
-using Interview.Data.Teams.Messages;
-using Interview.Data.Teams.People.Table;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Members;
+using Interview.Data.Hiring.Messages;
+using Interview.Data.Hiring.People.Table;
 using Interview.Web.Shared.Controls;
 
 namespace Interview.Web.Hiring.People.Table;

@@ -1,7 +1,7 @@
-using Interview.Data.Teams.Leaks;
-using Interview.Data.Teams.Members;
-using Interview.Data.Teams.People.Table;
-using Interview.Data.Teams.Sets;
+using Interview.Data.Hiring.Leaks;
+using Interview.Data.Hiring.Members;
+using Interview.Data.Hiring.People.Table;
+using Interview.Data.Hiring.Sets;
 
 namespace Interview.Web.Hiring.People.Table;
 

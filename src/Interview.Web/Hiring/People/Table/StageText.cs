@@ -1,8 +1,8 @@
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.PassingScores;
-using Interview.Data.Teams.People.Table;
-using Interview.Data.Teams.Reports;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Interviewing;
+using Interview.Data.Hiring.PassingScores;
+using Interview.Data.Hiring.People.Table;
+using Interview.Data.Hiring.Reports;
 using Interview.Playback.Formatting;
 using Interview.Web.Hiring.Interviewing;
 using Interview.Web.Hiring.PassingScores;

@@ -1,4 +1,4 @@
-using Interview.Data.Teams.Sets;
+using Interview.Data.Hiring.Sets;
 using Interview.Playback.Formatting;
 using Interview.Questions;
 using Interview.Web.Hiring.Sets.Importing;

@@ -1,5 +1,5 @@
-using Interview.Data.Teams.Sets;
-using Interview.Data.Teams.TeamQuestions;
+using Interview.Data.Hiring.Sets;
+using Interview.Data.Hiring.TeamQuestions;
 using Interview.Exchange;
 using Interview.Questions;
 

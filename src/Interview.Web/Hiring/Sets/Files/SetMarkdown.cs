@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
+using Interview.Data.Hiring.Sets;
 using Interview.Data.Questions;
-using Interview.Data.Teams.Sets;
 using Interview.Exchange;
 
 namespace Interview.Web.Hiring.Sets.Files;

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Interview.Data.Teams.Sets;
+using Interview.Data.Hiring.Sets;
 
 namespace Interview.Web.Hiring.Sets.Files;
 

@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using Interview.Data.Code;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Members;
-using Interview.Data.Teams.Sets;
-using Interview.Data.Teams.TeamQuestions;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Members;
+using Interview.Data.Hiring.Sets;
+using Interview.Data.Hiring.TeamQuestions;
 using Interview.Playback.Formatting;
 using Interview.Web.Library.Questions.Imports;
 using Microsoft.AspNetCore.Components;

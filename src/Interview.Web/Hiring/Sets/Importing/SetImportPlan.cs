@@ -1,6 +1,6 @@
+using Interview.Data.Hiring.Sets;
+using Interview.Data.Hiring.TeamQuestions;
 using Interview.Data.Questions;
-using Interview.Data.Teams.Sets;
-using Interview.Data.Teams.TeamQuestions;
 using Interview.Playback.Formatting;
 using Interview.Questions;
 using Interview.Web.Hiring.Sets.Files;

@@ -1,7 +1,7 @@
-using Interview.Data.Teams;
-using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Sets;
-using Interview.Data.Teams.Updates;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Reports;
+using Interview.Data.Hiring.Sets;
+using Interview.Data.Hiring.Sets.Updating;
 using Interview.Questions;
 using Interview.Web.Hiring.Reports;
 using Interview.Web.Hiring.Sets.Updating;

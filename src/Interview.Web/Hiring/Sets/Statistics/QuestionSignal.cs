@@ -1,5 +1,5 @@
-using Interview.Data.Teams.Leaks;
-using Interview.Data.Teams.Reports;
+using Interview.Data.Hiring.Leaks;
+using Interview.Data.Hiring.Reports;
 using Interview.Practice.Statistics;
 using Interview.Web.Library.Questions;
 

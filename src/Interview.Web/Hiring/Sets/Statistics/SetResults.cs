@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Leaks;
-using Interview.Data.Teams.Reports;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Leaks;
+using Interview.Data.Hiring.Reports;
 using Interview.Questions.Kinds.Code;
 using Interview.Questions.Kinds.Open;
 

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Leaks;
-using Interview.Data.Teams.Members;
-using Interview.Data.Teams.Reports;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Leaks;
+using Interview.Data.Hiring.Members;
+using Interview.Data.Hiring.Reports;
 
 namespace Interview.Web.Hiring.Sets.Statistics;
 

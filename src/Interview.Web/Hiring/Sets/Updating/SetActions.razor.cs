@@ -1,8 +1,8 @@
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Sets;
+using Interview.Data.Hiring.Sets.Updating;
+using Interview.Data.Hiring.TeamQuestions;
 using Interview.Data.Questions;
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Sets;
-using Interview.Data.Teams.TeamQuestions;
-using Interview.Data.Teams.Updates;
 using Interview.Playback.Drawing;
 using Interview.Questions;
 using Interview.Web.Hiring.Interviewing;

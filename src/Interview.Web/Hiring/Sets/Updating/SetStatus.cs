@@ -1,6 +1,6 @@
-using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Sets;
-using Interview.Data.Teams.Updates;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Sets;
+using Interview.Data.Hiring.Sets.Updating;
 using Interview.Playback.Formatting;
 
 namespace Interview.Web.Hiring.Sets.Updating;

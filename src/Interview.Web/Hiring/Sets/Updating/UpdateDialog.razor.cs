@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Sets;
-using Interview.Data.Teams.TeamQuestions;
-using Interview.Data.Teams.Updates;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Reports;
+using Interview.Data.Hiring.Sets;
+using Interview.Data.Hiring.Sets.Updating;
+using Interview.Data.Hiring.TeamQuestions;
 using Interview.Web.Hiring.Reports;
 using Microsoft.AspNetCore.Components;
 using MudBlazor;

@@ -1,4 +1,4 @@
-using Interview.Data.Teams.Updates;
+using Interview.Data.Hiring.Sets.Updating;
 using Interview.Playback.Formatting;
 
 namespace Interview.Web.Hiring.Sets.Updating;

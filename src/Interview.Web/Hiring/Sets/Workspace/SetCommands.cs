@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Interview.Data.Teams.Sets;
+using Interview.Data.Hiring.Sets;
 using Interview.Playback.Formatting;
 using Interview.Questions;
 using Interview.Web.Hiring.Sets.Adding;

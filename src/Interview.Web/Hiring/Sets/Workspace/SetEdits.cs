@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Interview.Data.Teams.Sets;
+using Interview.Data.Hiring.Sets;
 
 namespace Interview.Web.Hiring.Sets.Workspace;
 

@@ -1,4 +1,4 @@
-using Interview.Data.Teams.Sets;
+using Interview.Data.Hiring.Sets;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Web;
 using MudBlazor;

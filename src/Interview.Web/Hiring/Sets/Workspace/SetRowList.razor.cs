@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text.Json;
-using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Sets;
+using Interview.Data.Hiring.Reports;
+using Interview.Data.Hiring.Sets;
 using Interview.Questions;
 using Microsoft.AspNetCore.Components;
 using MudBlazor;

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Interview.Data.Teams.Sets;
+using Interview.Data.Hiring.Sets;
 using Interview.Web.Hiring.Sets.Adding;
 using Interview.Web.Hiring.TeamQuestions.Editing;
 using Interview.Web.Shared;

@@ -1,9 +1,9 @@
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Members;
+using Interview.Data.Hiring.Reports;
+using Interview.Data.Hiring.Sets;
+using Interview.Data.Hiring.TeamQuestions;
 using Interview.Data.Questions;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Members;
-using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Sets;
-using Interview.Data.Teams.TeamQuestions;
 using Interview.Questions;
 using Interview.Web.Hiring.Sets.Statistics;
 using Interview.Web.Hiring.TeamQuestions.Editing;

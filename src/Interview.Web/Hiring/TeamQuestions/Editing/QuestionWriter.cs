@@ -1,6 +1,6 @@
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.TeamQuestions;
 using Interview.Data.Questions;
-using Interview.Data.Teams;
-using Interview.Data.Teams.TeamQuestions;
 using Interview.Questions;
 using Interview.Web.Study.Quizzes;
 

@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
-using Interview.Data.Teams;
-using Interview.Data.Teams.TeamQuestions;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.TeamQuestions;
 using Interview.Questions;
 using Interview.Web.Study.Quizzes;
 

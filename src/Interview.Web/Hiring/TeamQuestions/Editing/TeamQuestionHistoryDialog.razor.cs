@@ -1,6 +1,6 @@
-using Interview.Data.Teams;
-using Interview.Data.Teams.Members;
-using Interview.Data.Teams.TeamQuestions;
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.Members;
+using Interview.Data.Hiring.TeamQuestions;
 using Interview.Exchange.OwnMarkdown;
 using Microsoft.AspNetCore.Components;
 using MudBlazor;

@@ -1,5 +1,5 @@
+using Interview.Data.Hiring.TeamQuestions;
 using Interview.Data.Questions;
-using Interview.Data.Teams.TeamQuestions;
 using Interview.Playback.Formatting;
 using Interview.Questions;
 

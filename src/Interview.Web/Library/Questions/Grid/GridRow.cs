@@ -1,5 +1,5 @@
 using System.Globalization;
-using Interview.Data.Teams.TeamQuestions;
+using Interview.Data.Hiring.TeamQuestions;
 using Interview.Exchange;
 using Interview.Questions;
 using Interview.Questions.Kinds.Code;

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Interview.Data.Teams.TeamQuestions;
+using Interview.Data.Hiring.TeamQuestions;
 using Interview.Exchange;
 using Interview.Exchange.Spreadsheets;
 using Interview.Exchange.Unused;

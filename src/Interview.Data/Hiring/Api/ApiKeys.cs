@@ -1,0 +1,116 @@
+using Interview.Data.Deletions;
+using Interview.Data.Hiring.Members;
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Hiring.Api;
+
+/// <summary>Creates, validates, and revokes teams' API keys.</summary>
+public sealed class ApiKeys(TeamAuthorizer authorizer, IDbContextFactory<InterviewDb> contexts)
+{
+    /// <summary>The maximum length of a key's name, in characters.</summary>
+    public const int MaxNameLength = 100;
+
+    /// <summary>The maximum number of active keys per team.</summary>
+    public const int MaxKeys = 20;
+
+    /// <summary>The prefix that lets secret scanners recognize a leaked key.</summary>
+    private const string Prefix = "interview_";
+
+    private const ApiScopes AllScopes = ApiScopes.ReadSets | ApiScopes.ManageCandidates | ApiScopes.ReadResults;
+
+    /// <summary>Creates an API key.</summary>
+    /// <returns>The secret key, which is returned only once.</returns>
+    public Task<TeamResult<string>> Create(
+        Guid user, Guid teamId, string name, ApiScopes scopes, CancellationToken cancel = default) =>
+        authorizer.Write<TeamResult<string>>(user, teamId, TeamRight.Manage, async work =>
+        {
+            if (string.IsNullOrWhiteSpace(name) || name.Length > MaxNameLength)
+            {
+                return TeamOutcome.InvalidKeyName;
+            }
+
+            var hasUnknownScopes = (scopes & ~AllScopes) != ApiScopes.None;
+            if (scopes == ApiScopes.None || hasUnknownScopes)
+            {
+                return TeamOutcome.InvalidScopes;
+            }
+
+            var key = Generate();
+            var added = await Add(work, name.Trim(), scopes, key);
+            return added.Map(_ => key);
+        }, cancel);
+
+    /// <summary>Lists a team's active API keys, oldest first.</summary>
+    public Task<IReadOnlyList<ApiKey>?> ListForTeam(Guid user, Guid teamId, CancellationToken cancel = default) =>
+        authorizer.Read<IReadOnlyList<ApiKey>>(user, teamId, TeamRight.Manage, async work =>
+        {
+            var rows = await QueryActive(work).OrderBy(row => row.Id).ToListAsync(cancel);
+            var creators = await CreatorLookup.Load(work, cancel);
+            return rows.ConvertAll(
+                row => new ApiKey(row.Id, row.Name, row.Scopes, row.CreatedAt, creators.GetCreator(row.Id)));
+        }, cancel);
+
+    /// <summary>Revokes an API key.</summary>
+    public Task<TeamOutcome> Withdraw(Guid user, Guid teamId, Guid key, CancellationToken cancel = default) =>
+        authorizer.Write(user, teamId, TeamRight.Manage, work => Withdraw(work, key), cancel);
+
+    /// <summary>Returns the caller for an API key, or null if the key is unknown, revoked, or suspended.</summary>
+    public async Task<ApiCaller?> Find(string key, CancellationToken cancel = default)
+    {
+        var hash = LinkKey.Hash(key);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
+        var suspended = SuspendedKeys.QueryCreationEntries(db);
+        return await db.ApiKeys
+            .Where(row => row.KeyHash == hash)
+            .Where(row => !suspended.Any(
+                entry => entry.TeamId == row.TeamId && entry.Subject == row.Id))
+            .Select(row => new ApiCaller(row.Id, row.TeamId, row.Scopes))
+            .SingleOrDefaultAsync(cancel);
+    }
+
+    /// <summary>Generates a unique key.</summary>
+    internal static string Generate() => Prefix + LinkKey.Generate();
+
+    /// <summary>Stores a key and returns its ID.</summary>
+    internal static async Task<TeamResult<Guid>> Add(TeamContext work, string name, ApiScopes scopes, string key)
+    {
+        if (await QueryActive(work).CountAsync() >= MaxKeys)
+        {
+            return TeamOutcome.TooManyKeys;
+        }
+
+        var row = new ApiKeyRow
+        {
+            Id = Guid.CreateVersion7(work.Now),
+            TeamId = work.TeamId,
+            Name = name,
+            Scopes = scopes,
+            KeyHash = LinkKey.Hash(key),
+            CreatedAt = work.Now,
+        };
+        work.Db.ApiKeys.Add(row);
+        await work.WriteAuditEntry(TeamAction.CreatedKey, row.Id, row.Name);
+        return row.Id;
+    }
+
+    /// <summary>Revokes a key, and stops callbacks to any applicant tracking system that uses it.</summary>
+    internal static async Task<TeamOutcome> Withdraw(TeamContext work, Guid key)
+    {
+        var keyQuery = QueryActive(work).Where(row => row.Id == key);
+        var name = await keyQuery.Select(row => row.Name).SingleOrDefaultAsync();
+        if (name is null)
+        {
+            return TeamOutcome.NotFound;
+        }
+
+        await keyQuery.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.KeyHash, (string?)null));
+        await work.Db.Webhooks.Where(row => row.Id == key).ExecuteDeleteAsync();
+        await DeletionLog.Add(work.Db, DeletionKind.ApiKey, key, work.Now);
+        await work.WriteAuditEntry(TeamAction.WithdrewKey, key, name);
+        return TeamOutcome.Succeeded;
+    }
+
+    internal static IQueryable<ApiKeyRow> QueryActive(TeamContext work) =>
+        work.Db.ApiKeys.Where(row => row.TeamId == work.TeamId && row.KeyHash != null);
+}

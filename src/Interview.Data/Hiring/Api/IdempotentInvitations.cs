@@ -1,0 +1,222 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Interview.Data.Emails;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.People;
+using Interview.Data.Hiring.Sets;
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Hiring.Api;
+
+/// <summary>
+/// Creates invitations idempotently, so that callers can retry when they don't know a request's outcome. The emails and
+/// the result are stored in the same transaction as the invitations.
+/// </summary>
+public sealed class IdempotentInvitations(TeamAuthorizer authorizer, EmailQueue queue, QuestionSets sets)
+{
+    private static readonly TimeSpan Retention = TimeSpan.FromHours(24);
+
+
+    /// <summary>Invites people, or replays the result of the same request from the last 24 hours.</summary>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
+    public Task<TeamResult<InvitationAnswer>> Invite(
+        Guid user, Guid teamId, Guid assessment, InvitationRequest inviting, CancellationToken cancel = default)
+    {
+        var batch = Prepare(inviting, $"{assessment}");
+        return authorizer.Write<TeamResult<InvitationAnswer>>(user, teamId, TeamRight.Curate, async work =>
+        {
+            if (batch is null)
+            {
+                return TeamOutcome.InvalidPerson;
+            }
+
+            if (!await work.QueryAssessment(assessment).AnyAsync())
+            {
+                return TeamOutcome.NotFound;
+            }
+
+            if (await FindReplay(work, batch) is { } replay)
+            {
+                return replay;
+            }
+
+            var target = await work.FindInvitationTarget(assessment);
+            if (!target.Succeeded)
+            {
+                return target.Outcome;
+            }
+
+            return await Add(work, target.Value, batch);
+        }, cancel);
+    }
+
+    /// <summary>Atomically publishes a set, creates its assessment, and invites people.</summary>
+    /// <param name="teamId">The team. If it requires approval, the set must already be approved.</param>
+    /// <param name="first">The set and the terms.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
+    public async Task<TeamResult<InvitationAnswer>> InviteFirst(
+        Guid user,
+        Guid teamId,
+        FirstAssessment first,
+        InvitationRequest inviting,
+        CancellationToken cancel = default)
+    {
+        var invitesAgain = inviting.InvitesAgain || first.OpenTest is null;
+        var batch = Prepare(inviting with { InvitesAgain = invitesAgain }, first.Set.Title);
+        await sets.PreloadQuestions(user, teamId, cancel);
+        return await authorizer.Write<TeamResult<InvitationAnswer>>(user, teamId, TeamRight.Curate, async work =>
+        {
+            if (batch is null)
+            {
+                return TeamOutcome.InvalidPerson;
+            }
+
+            if (await FindReplay(work, batch) is { } replay)
+            {
+                return replay;
+            }
+
+            var assessment = await Assessments.Add(work, sets, first);
+            if (!assessment.Succeeded)
+            {
+                return assessment.Outcome;
+            }
+
+            return await Add(work, assessment.Value, batch);
+        }, cancel);
+    }
+
+    /// <summary>Returns the response to an earlier request with the same idempotency key, or null.</summary>
+    private static async Task<InvitationAnswer?> FindReplay(TeamContext work, Batch batch)
+    {
+        // The lock lets a concurrent request for the same person see this invitation.
+        await work.Lock();
+        var stored = await FindStoredResponse(work, batch.Request.Name);
+        if (stored is null)
+        {
+            return null;
+        }
+
+        var isSameRequest = stored.Body == batch.Body;
+        return new InvitationAnswer(isSameRequest ? stored.Links : null, IsRepeated: true, stored.Emails)
+        {
+            Assessment = stored.Assessment,
+        };
+    }
+
+    private static async Task<InvitationAnswer> Add(TeamContext work, Guid assessment, Batch batch)
+    {
+        var inviting = batch.Request;
+        if (!inviting.InvitesAgain)
+        {
+            var known = await ListAlreadyInvited(work, assessment, inviting);
+            if (known.Count > 0)
+            {
+                return new(Links: null, IsRepeated: false) { Repeated = known, Assessment = assessment };
+            }
+        }
+
+        var links = await Candidates.Add(work, assessment, inviting, batch.Keys);
+        var ids = links.Select(link => link.Candidate).ToList();
+        EmailState? state = null;
+        if (inviting.WantsEmails)
+        {
+            state = await EncryptedInvitation.Enqueue(work, ids, batch.Emails);
+        }
+
+        StoreResponse(work, inviting.Name, new StoredResponse(batch.Body, [.. links], state, assessment));
+        await work.Db.SaveChangesAsync();
+        return new InvitationAnswer(links, IsRepeated: false, state) { Assessment = assessment };
+    }
+
+    /// <summary>
+    /// Lists the people who are duplicated or already invited. Withdrawn invitations and unproven sign-ups don't count.
+    /// </summary>
+    private static async Task<List<NewCandidate>> ListAlreadyInvited(
+        TeamContext work, Guid assessment, InvitationRequest request)
+    {
+        var invited = await work.Db.QuerySeriesCandidates(assessment).ExceptUnproven()
+            .Where(row => row.KeyHash != null && row.Email != null)
+            .Select(row => new NewCandidate(row.Name!, row.Email!, 0))
+            .ToListAsync();
+        var seen = invited.Select(GetKey).ToHashSet(StringComparer.OrdinalIgnoreCase);
+        var repeated = new List<NewCandidate>();
+        foreach (var person in request.People.Where(person => !string.IsNullOrWhiteSpace(person.Email)))
+        {
+            var isNew = seen.Add(GetKey(person));
+            if (!isNew)
+            {
+                repeated.Add(person);
+            }
+        }
+
+        return repeated;
+
+        string GetKey(NewCandidate person) => request.AllowsSharedEmails
+            ? CandidateAddresses.ToPersonKey(person.Name, person.Email)
+            : person.Email.Trim();
+    }
+
+    private static async Task<StoredResponse?> FindStoredResponse(TeamContext work, string? idempotencyKey)
+    {
+        if (idempotencyKey is null)
+        {
+            return null;
+        }
+
+        var user = work.User;
+        var hash = LinkKey.Hash(idempotencyKey);
+        var since = work.Now - Retention;
+        await work.Db.ApiAnswers.Where(row => row.By == user && row.At <= since).ExecuteDeleteAsync();
+        var stored = await work.Db.ApiAnswers.SingleOrDefaultAsync(row => row.By == user && row.RequestHash == hash);
+        if (stored is null)
+        {
+            return null;
+        }
+
+        return JsonSerializer.Deserialize<StoredResponse>(TextEncryption.Decrypt(stored.Answer, idempotencyKey));
+    }
+
+    private static void StoreResponse(TeamContext work, string? idempotencyKey, StoredResponse response)
+    {
+        if (idempotencyKey is not null)
+        {
+            work.Db.ApiAnswers.Add(new ApiAnswerRow
+            {
+                By = work.User,
+                RequestHash = LinkKey.Hash(idempotencyKey),
+                TeamId = work.TeamId,
+                Answer = TextEncryption.Encrypt(JsonSerializer.Serialize(response), idempotencyKey),
+                At = work.Now,
+            });
+        }
+    }
+
+    /// <summary>Does the slow work before the transaction. Returns null if the invitees are invalid.</summary>
+    private Batch? Prepare(InvitationRequest inviting, string target)
+    {
+        if (!Candidates.AreValid(inviting.People))
+        {
+            return null;
+        }
+
+        var keys = inviting.People.Select(_ => LinkKey.Generate()).ToList();
+        List<EncryptedInvitation>? emails = null;
+        if (inviting.WantsEmails && inviting.Write is { } write)
+        {
+            var encrypted = inviting.People.Zip(
+                keys, (candidate, key) => EncryptedInvitation.Of(queue, write(candidate, key), key));
+            emails = [.. encrypted];
+        }
+
+        var bodyHash = LinkKey.Hash($"{target}{JsonSerializer.Serialize(inviting.People)}");
+        return new Batch(inviting, bodyHash, keys, emails);
+    }
+
+    private sealed record Batch(
+        InvitationRequest Request, string Body, List<string> Keys, List<EncryptedInvitation>? Emails);
+
+    private sealed record StoredResponse(
+        string Body, ImmutableArray<CandidateLink> Links, EmailState? Emails, Guid Assessment);
+}

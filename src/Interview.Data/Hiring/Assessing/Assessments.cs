@@ -1,0 +1,283 @@
+using Interview.Data.Hiring.Messages;
+using Interview.Data.Hiring.Sets;
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Hiring.Assessing;
+
+/// <summary>Creates, lists, and updates a team's assessments.</summary>
+public sealed class Assessments(TeamAuthorizer authorizer, QuestionSets sets)
+{
+    /// <summary>The maximum number of candidates who can join through a public link.</summary>
+    public const int MaxPublicCandidates = 10_000;
+
+    /// <summary>Publishes a set and creates its assessment.</summary>
+    public async Task<TeamResult<Guid>> PublishAndCreate(
+        Guid user, Guid teamId, FirstAssessment first, CancellationToken cancel = default)
+    {
+        await sets.PreloadQuestions(user, teamId, cancel);
+        return await authorizer.Write(user, teamId, TeamRight.Curate, work => Add(work, sets, first), cancel);
+    }
+
+    /// <summary>Lists a team's assessments, newest first.</summary>
+    public Task<IReadOnlyList<Assessment>?> ListForTeam(
+        Guid user, Guid teamId, CancellationToken cancel = default) =>
+        authorizer.Read<IReadOnlyList<Assessment>>(user, teamId, TeamRight.Read, async work =>
+            await SelectAssessments(work.Db, work.QueryAssessments().OrderByDescending(row => row.Id))
+                .ToListAsync(cancel), cancel);
+
+    /// <summary>Returns a page of a team's assessments, oldest first.</summary>
+    /// <param name="after">
+    /// The ID of the last assessment on the previous page, or an empty ID for the first page.
+    /// </param>
+    /// <param name="size">The maximum number of results.</param>
+    public Task<IReadOnlyList<Assessment>?> ListPage(
+        Guid user, Guid teamId, Guid after, int size, CancellationToken cancel = default) =>
+        authorizer.Read<IReadOnlyList<Assessment>>(user, teamId, TeamRight.Read, async work =>
+        {
+            var rows = work.QueryAssessments().Where(row => row.Id > after).OrderBy(row => row.Id).Take(size);
+            return await SelectAssessments(work.Db, rows).ToListAsync(cancel);
+        }, cancel);
+
+    /// <summary>Returns an assessment, or null if it doesn't exist or the user can't access it.</summary>
+    public Task<Assessment?> Find(
+        Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
+        authorizer.Read(
+            user,
+            teamId,
+            TeamRight.Read,
+            work => SelectAssessments(work.Db, work.QueryAssessment(assessment)).SingleOrDefaultAsync(cancel),
+            cancel);
+
+    /// <summary>Returns the assessment that takes this one's invitations: itself, unless it was replaced.</summary>
+    public Task<Assessment?> FindCurrent(
+        Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
+        authorizer.Read(
+            user,
+            teamId,
+            TeamRight.Read,
+            work => SelectAssessments(work.Db, work.QueryCurrentAssessment(assessment)).SingleOrDefaultAsync(cancel),
+            cancel);
+
+    /// <summary>Lists a set's assessments, newest first.</summary>
+    public Task<IReadOnlyList<Assessment>?> ListForSet(
+        Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
+        authorizer.Read<IReadOnlyList<Assessment>?>(user, teamId, TeamRight.Read, async work =>
+        {
+            if (!await QuestionSets.QuerySet(work, set).AnyAsync(cancel))
+            {
+                return null;
+            }
+
+            var rows = work.QueryAssessments().Where(row => row.SetId == set).OrderByDescending(row => row.Id);
+            return await SelectAssessments(work.Db, rows).ToListAsync(cancel);
+        }, cancel);
+
+    /// <summary>
+    /// Updates an assessment's terms. Once a candidate has started, the time limit, allowed help, and recording
+    /// settings can't change.
+    /// </summary>
+    /// <remarks>It refuses to shorten an invitation's deadline, which <see cref="EarlierDeadlines"/> does.</remarks>
+    public Task<TeamOutcome> UpdateTerms(
+        Guid user, Guid teamId, Guid assessment, AssessmentTerms terms, CancellationToken cancel = default) =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        {
+            await work.Lock();
+            var invited = work.QueryTeamCandidates().Where(row => row.AssessmentId == assessment);
+            if (terms.AreValid && (await PromisedDeadlines.ListLosingTime(work, invited, terms.ClosesAt)).Count > 0)
+            {
+                return TeamOutcome.ShortensDeadline;
+            }
+
+            return await SaveTerms(work, assessment, terms);
+        }, cancel);
+
+    /// <summary>Creates a public link that anyone can use to take the assessment, unless it has one.</summary>
+    /// <param name="maxCandidates">The candidate limit, from 1 to <see cref="MaxPublicCandidates"/>.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
+    /// <returns>The link's secret key, which is returned only once.</returns>
+    public Task<TeamResult<string>> CreatePublicLink(
+        Guid user, Guid teamId, Guid assessment, int maxCandidates, CancellationToken cancel = default) =>
+        authorizer.Write<TeamResult<string>>(user, teamId, TeamRight.Curate, async work =>
+        {
+            await work.Lock();
+            if (await work.QueryCurrentAssessment(assessment).AnyAsync(row => row.OpenKeyHash != null))
+            {
+                return TeamOutcome.PublicLinkExists;
+            }
+
+            return await IssuePublicLink(work, assessment, maxCandidates);
+        }, cancel);
+
+    /// <summary>Creates a public link like <see cref="CreatePublicLink"/>. The previous one stops working.</summary>
+    public Task<TeamResult<string>> ReplacePublicLink(
+        Guid user, Guid teamId, Guid assessment, int maxCandidates, CancellationToken cancel = default) =>
+        authorizer.Write(
+            user, teamId, TeamRight.Curate, work => IssuePublicLink(work, assessment, maxCandidates), cancel);
+
+    /// <summary>Revokes the public link. Candidates who already signed up keep their personal links.</summary>
+    public Task<TeamOutcome> RevokePublicLink(
+        Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
+        authorizer.Write(
+            user,
+            teamId,
+            TeamRight.Curate,
+            work => SetLink(work, assessment, hash: null, maxCandidates: 0),
+            cancel);
+
+    /// <summary>Publishes a set if necessary, and creates its assessment in the caller's transaction.</summary>
+    internal static async Task<TeamResult<Guid>> Add(TeamContext work, QuestionSets sets, FirstAssessment first)
+    {
+        await work.Lock();
+        if (first.OpenTest is { } open)
+        {
+            return await work.FindInvitationTarget(open);
+        }
+
+        if (!first.Terms.AreValid)
+        {
+            return TeamOutcome.InvalidTerms;
+        }
+
+        if (first.SetId is not { } set)
+        {
+            var created = await sets.PublishNew(work, first.Set);
+            return created.Succeeded ? await Add(work, created.Value, version: 1, first.Terms) : created.Outcome;
+        }
+
+        if (first.Version is { } version)
+        {
+            return await Add(work, set, version, first.Terms);
+        }
+
+        var published = await sets.EnsurePublished(work, set);
+        if (!published.Succeeded)
+        {
+            return published.Outcome;
+        }
+
+        return await Add(work, set, published.Value, first.Terms);
+    }
+
+    /// <summary>Creates an assessment in the caller's transaction.</summary>
+    internal static async Task<TeamResult<Guid>> Add(TeamContext work, Guid set, int version, AssessmentTerms terms)
+    {
+        if (!terms.AreValid)
+        {
+            return TeamOutcome.InvalidTerms;
+        }
+
+        if (await QuestionSets.FindVersion(work, set, version, CancellationToken.None) is null)
+        {
+            return TeamOutcome.NotFound;
+        }
+
+        if (await work.Db.IsSetArchived(set))
+        {
+            return TeamOutcome.SetArchived;
+        }
+
+        var id = Guid.CreateVersion7(work.Now);
+        work.Db.Assessments.Add(new AssessmentRow
+        {
+            Id = id,
+            TeamId = work.TeamId,
+            SetId = set,
+            Version = version,
+            Terms = terms,
+            HasOneReviewer = true,
+        });
+        var setRow = await QuestionSets.QuerySet(work, set).SingleAsync();
+        var detail = $"version {version} of “{setRow.Title}”";
+        await work.WriteAuditEntry(
+            TeamAction.CreatedAssessment, id, new AuditDetails { Assessment = id, Detail = detail });
+        return id;
+    }
+
+    /// <summary>Saves an assessment's terms in the caller's transaction.</summary>
+    internal static async Task<TeamOutcome> SaveTerms(TeamContext work, Guid assessment, AssessmentTerms terms)
+    {
+        var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync();
+        if (row is null)
+        {
+            return TeamOutcome.NotFound;
+        }
+
+        if (!terms.AreValid)
+        {
+            return TeamOutcome.InvalidTerms;
+        }
+
+        var invited = work.Db.Candidates.Where(candidate => candidate.AssessmentId == assessment);
+        if (!terms.HasSameRules(row.Terms) && await invited.AnyAsync(candidate => candidate.SessionId != null))
+        {
+            return TeamOutcome.RulesLocked;
+        }
+
+        await work.QueryAssessment(assessment).ExecuteUpdateAsync(rows => rows
+            .SetProperty(it => it.Terms, terms)
+            .SetProperty(it => it.IsClosed, row.IsClosed && terms.ClosesAt <= work.Now));
+        await work.WriteAuditEntry(TeamAction.ChangedAssessment, assessment, TermsDiff.Compare(row.Terms, terms));
+        if (terms.OpensAt > row.Terms.OpensAt)
+        {
+            var waiting = invited.Where(candidate => candidate.SessionId == null && candidate.Deadline != null);
+            await InvitationStore.Apply(work.Db, waiting, work.Now, invitation => invitation.Reschedule(), work);
+        }
+
+        return TeamOutcome.Succeeded;
+    }
+
+    private static async Task<TeamResult<string>> IssuePublicLink(TeamContext work, Guid assessment, int maxCandidates)
+    {
+        if (maxCandidates is < 1 or > MaxPublicCandidates)
+        {
+            return TeamOutcome.InvalidCandidateLimit;
+        }
+
+        var target = await work.FindInvitationTarget(assessment);
+        if (!target.Succeeded)
+        {
+            return target.Outcome;
+        }
+
+        var key = LinkKey.Generate();
+        var outcome = await SetLink(work, assessment, LinkKey.Hash(key), maxCandidates);
+        return outcome == TeamOutcome.Succeeded ? key : outcome;
+    }
+
+    private static async Task<TeamOutcome> SetLink(TeamContext work, Guid assessment, string? hash, int maxCandidates)
+    {
+        await work.Lock();
+        var updated = await work.QueryCurrentAssessment(assessment).ExecuteUpdateAsync(rows => rows
+            .SetProperty(row => row.OpenKeyHash, hash)
+            .SetProperty(row => row.OpenMost, maxCandidates));
+        if (updated == 0)
+        {
+            return TeamOutcome.NotFound;
+        }
+
+        // A restore replays these entries, and its backup may have the link on an earlier assessment.
+        foreach (var id in await work.Db.QuerySeries(assessment).ToListAsync())
+        {
+            await work.WriteAuditEntry(TeamAction.ChangedPublicLink, id, $"{maxCandidates}");
+        }
+
+        return TeamOutcome.Succeeded;
+    }
+
+    private static IQueryable<Assessment> SelectAssessments(InterviewDb db, IQueryable<AssessmentRow> rows) =>
+        rows.Select(row => new Assessment(
+            row.Id,
+            row.SetId,
+            row.UpdatedVersion ?? row.Version,
+            row.Terms,
+            row.OpenKeyHash == null ? (int?)null : row.OpenMost,
+            db.Candidates.Count(invited =>
+                invited.AssessmentId == row.Id && invited.KeyHash != null && !invited.IsColleague),
+            db.Candidates.Count(started =>
+                started.AssessmentId == row.Id && started.SessionId != null && !started.IsColleague))
+        {
+            ReplacedBy = row.ReplacedBy,
+            IsArchived = db.QuestionSets.Any(set => set.Id == row.SetId && set.IsArchived),
+        });
+}

@@ -1,0 +1,22 @@
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Hiring.Assessing;
+
+/// <summary>The rule for who would lose time to a new deadline.</summary>
+public static class PromisedDeadlines
+{
+    /// <summary>Determines whether someone can still start, and would have less time to.</summary>
+    public static bool LosesTimeTo(this Candidate person, DateTimeOffset deadline) =>
+        person.Status is InvitationStatus.Invited or InvitationStatus.Undelivered && deadline < person.Deadline;
+
+    internal static async Task<List<CandidateRow>> ListLosingTime(
+        TeamContext work, IQueryable<CandidateRow> invited, DateTimeOffset deadline)
+    {
+        var records = await InvitationRecord.Query(work.Db, invited.Where(row => row.SessionId == null), work.Now)
+            .OrderBy(record => record.Row.Number)
+            .ToListAsync();
+        return records.FindAll(record => record.ToCandidate(work.Now).LosesTimeTo(deadline))
+            .ConvertAll(record => record.Row);
+    }
+}

@@ -1,0 +1,129 @@
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Messages;
+using Interview.Data.Hiring.Webhooks;
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Hiring.Grading;
+
+/// <summary>Manages an assessment's graders and the number of grades that each answer needs.</summary>
+public sealed class GradingTeams(TeamAuthorizer authorizer, WrittenAnswers written)
+{
+    /// <summary>Returns the graders' progress and rate of agreement for an assessment.</summary>
+    public Task<GradingReport?> GetReport(
+        Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
+        authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        {
+            var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
+            if (row is null)
+            {
+                return null;
+            }
+
+            return await BuildReport(work, row, cancel);
+        }, cancel);
+
+    /// <summary>
+    /// Adds or removes a grader. Any eligible member can add another, but can remove only themselves.
+    /// </summary>
+    public Task<TeamOutcome> SetGrader(
+        Guid user,
+        Guid teamId,
+        Guid assessment,
+        Guid grader,
+        bool isWanted,
+        CancellationToken cancel = default) =>
+        authorizer.Write(user, teamId, TeamRight.Review, async work =>
+        {
+            var removesAnother = !isWanted && grader != user;
+            if (removesAnother
+                || !await work.QueryAssessment(assessment).AnyAsync()
+                || !await Graders.QueryEligible(work.Db, assessment).AnyAsync(member => member.UserId == grader))
+            {
+                return TeamOutcome.NotFound;
+            }
+
+            if (!await Graders.TrySetGrader(work.Db, assessment, grader, isWanted))
+            {
+                return TeamOutcome.Succeeded;
+            }
+
+            await TeamNotifications.NotifyGradesDue(work, assessment, [grader]);
+            var addition = grader == user ? TeamAction.StartedMarking : TeamAction.AskedMarker;
+            await work.WriteAuditEntry(isWanted ? addition : TeamAction.StoppedMarking, assessment);
+            return TeamOutcome.Succeeded;
+        }, cancel);
+
+    /// <summary>Sets whether one grade per answer is enough. Existing grades still count.</summary>
+    public Task<TeamOutcome> SetOneReviewer(
+        Guid user, Guid teamId, Guid assessment, bool isWanted, CancellationToken cancel = default) =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        {
+            var updated = await work.QueryAssessment(assessment).Where(row => row.HasOneReviewer != isWanted)
+                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.HasOneReviewer, isWanted));
+            if (updated == 0)
+            {
+                var exists = await work.QueryAssessment(assessment).AnyAsync();
+                return exists ? TeamOutcome.Succeeded : TeamOutcome.NotFound;
+            }
+
+            await FinalResultPublisher.FlagAssessment(work, assessment);
+            var details = new AuditDetails { Before = isWanted ? "2" : "1", After = isWanted ? "1" : "2" };
+            await work.WriteAuditEntry(TeamAction.SetReviewers, assessment, details);
+            return TeamOutcome.Succeeded;
+        }, cancel);
+
+    /// <summary>
+    /// Returns the first two grades of each answer. If the viewer is a grader, skips answers they haven't graded yet.
+    /// </summary>
+    private static List<(ReviewerGrade One, ReviewerGrade Other)> ListGradePairs(
+        IEnumerable<AttemptItem> answers, Guid? blindGrader) =>
+    [
+        .. answers
+            .Where(item => CanSeeGrades(item, blindGrader))
+            .Select(item => item.Grades.RemoveAll(grade => grade.Grade.IsThird))
+            .Where(grades => grades.Length >= 2)
+            .Select(grades => (grades[0], grades[1])),
+    ];
+
+    private static bool CanSeeGrades(AttemptItem item, Guid? blindGrader) =>
+        blindGrader is null || item.GradesMissing == 0 || item.FindGradeBy(blindGrader.Value) is not null;
+
+    /// <summary>Returns how many more rubric points a member awards than the other reviewer, on average.</summary>
+    private static double? ComputeLeniency(List<(ReviewerGrade One, ReviewerGrade Other)> pairs, Guid member)
+    {
+        var swapped = pairs.Select(pair => (One: pair.Other, Other: pair.One));
+        var pairsWithMemberFirst = pairs.Concat(swapped).Where(pair => pair.One.Reviewer == member);
+        return pairsWithMemberFirst
+            .Average(pair => (double?)(pair.One.Grade.Found.Length - pair.Other.Grade.Found.Length));
+    }
+
+    private async Task<GradingReport> BuildReport(TeamContext work, AssessmentRow assessment, CancellationToken cancel)
+    {
+        var attempts = await written.Load(work.Db, assessment, work.Now, cancel);
+        var answers = attempts.SelectMany(attempt => attempt.Items).Where(item => item.TakesGrades).ToList();
+        var graders = await Graders.QueryIds(work.Db, assessment.Id).ToHashSetAsync(cancel);
+        var members = await Graders.QueryEligible(work.Db, assessment.Id)
+            .OrderBy(member => member.JoinedAt)
+            .Join(
+                work.Db.Accounts,
+                member => member.UserId,
+                account => account.Id,
+                (_, account) => new { account.Id, account.Email })
+            .ToListAsync(cancel);
+        var blindGrader = graders.Contains(work.User) ? work.User : (Guid?)null;
+        var pairs = ListGradePairs(answers, blindGrader);
+        var progress = members.Select(member => new GraderProgress(
+            member.Id,
+            member.Email,
+            graders.Contains(member.Id),
+            answers.Count(item => item.FindGradeBy(member.Id) is not null),
+            attempts.Sum(attempt => attempt.ListAwaitingGrade(member.Id).Count()),
+            ComputeLeniency(pairs, member.Id)));
+        var questions = answers
+            .OrderBy(item => item.Slot?.Number)
+            .GroupBy(item => item.ContentHash, StringComparer.Ordinal)
+            .Select(group => QuestionGrading.Of([.. group], ListGradePairs(group, blindGrader)));
+        return new GradingReport(assessment.HasOneReviewer, [.. progress], [.. questions]);
+    }
+}

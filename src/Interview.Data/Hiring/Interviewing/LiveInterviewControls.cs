@@ -1,0 +1,109 @@
+using Interview.Data.Hiring.People;
+using Interview.Data.Hiring.Webhooks;
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Hiring.Interviewing;
+
+/// <summary>Changes a live interview after it was set up, and logs each change.</summary>
+public sealed class LiveInterviewControls(TeamAuthorizer authorizer)
+{
+    /// <summary>Clears the candidate's screen, and tells them that the interview is over.</summary>
+    public Task<TeamOutcome> End(Guid user, Guid teamId, Guid interview, CancellationToken cancel = default) =>
+        authorizer.Write(
+            user, teamId, TeamRight.Read, work => Change(work, interview, row => End(work, row)), cancel);
+
+    /// <summary>Cancels an interview for good. Submitted scorecards stay, and the others are no longer due.</summary>
+    public Task<TeamOutcome> Cancel(Guid user, Guid teamId, Guid interview, CancellationToken cancel = default) =>
+        authorizer.Write(user, teamId, TeamRight.Review, work => Change(work, interview, async row =>
+        {
+            var records = await CandidateIdentity.ListRecords(work, row.CandidateId);
+            await DecisionEvents.PublishChanges(work, records, () =>
+                Query(work, row).ExecuteUpdateAsync(rows => rows.SetProperty(other => other.CanceledAt, work.Now)));
+            await work.WriteAuditEntry(TeamAction.CanceledInterview, row.CandidateId);
+            return TeamOutcome.Succeeded;
+        }), cancel);
+
+    /// <summary>Gives the candidate a new link. The old one stops working.</summary>
+    public Task<TeamOutcome> ReplaceLink(
+        Guid user, Guid teamId, Guid interview, CancellationToken cancel = default) =>
+        authorizer.Write(user, teamId, TeamRight.Review, work => Change(work, interview, async row =>
+        {
+            var key = LinkKey.Generate();
+            await Query(work, row).ExecuteUpdateAsync(rows => rows.SetProperty(other => other.Key, key));
+            await work.WriteAuditEntry(TeamAction.ReplacedInterviewLink, row.CandidateId);
+            return TeamOutcome.Succeeded;
+        }), cancel);
+
+    /// <summary>Sets the interviewers. Members who have submitted a scorecard always stay on the panel.</summary>
+    public Task<TeamOutcome> SetPanel(
+        Guid user, Guid teamId, Guid interview, IReadOnlyList<Guid> panel, CancellationToken cancel = default) =>
+        authorizer.Write(
+            user,
+            teamId,
+            TeamRight.Review,
+            work => Change(work, interview, row => SetPanel(work, row, [.. panel.Distinct()])),
+            cancel);
+
+    /// <summary>Runs a change if the member can control the interview, and it wasn't canceled.</summary>
+    internal static async Task<TeamOutcome> Change(
+        TeamContext work, Guid interview, Func<LiveInterviewRow, Task<TeamOutcome>> change)
+    {
+        await work.Lock();
+        var found = await LiveInterviewPanels.QueryControlled(work).SingleOrDefaultAsync(row => row.Id == interview);
+        if (found is null)
+        {
+            return TeamOutcome.NotFound;
+        }
+
+        if (found.CanceledAt is not null)
+        {
+            return TeamOutcome.InterviewCanceled;
+        }
+
+        return await change(found);
+    }
+
+    internal static async Task<TeamOutcome> End(TeamContext work, LiveInterviewRow interview)
+    {
+        if (interview.EndedAt is null)
+        {
+            await Query(work, interview).ExecuteUpdateAsync(rows => rows.SetProperty(row => row.EndedAt, work.Now));
+            await work.WriteAuditEntry(TeamAction.EndedInterview, interview.CandidateId);
+        }
+
+        return TeamOutcome.Succeeded;
+    }
+
+    internal static IQueryable<LiveInterviewRow> Query(TeamContext work, LiveInterviewRow interview) =>
+        work.Db.LiveInterviews.Where(row => row.Id == interview.Id);
+
+    private static async Task<TeamOutcome> SetPanel(TeamContext work, LiveInterviewRow interview, List<Guid> chosen)
+    {
+        var submitters = await work.Db.Scorecards
+            .Where(card => card.InterviewId == interview.Id && card.Content != null)
+            .Select(card => card.MemberId)
+            .ToListAsync();
+        var after = submitters.Union(chosen).ToList();
+        if (after.Count == 0 || !await LiveInterviewPanels.AreAllMembers(work, chosen))
+        {
+            return TeamOutcome.InvalidPanel;
+        }
+
+        var rows = work.Db.PanelMembers.Where(row => row.InterviewId == interview.Id);
+        var before = await rows.Select(row => row.MemberId).ToListAsync();
+        if (before.ToHashSet().SetEquals(after))
+        {
+            return TeamOutcome.Succeeded;
+        }
+
+        var added = after.Except(before).ToList();
+        await rows.Where(row => !after.Contains(row.MemberId)).ExecuteDeleteAsync();
+        LiveInterviewPanels.Add(work, interview.Id, added);
+
+        // The log outlives accounts, so it has counts instead of addresses.
+        var detail = $"{added.Count} added, {before.Except(after).Count()} removed";
+        await work.WriteAuditEntry(TeamAction.ChangedPanel, interview.CandidateId, detail);
+        return TeamOutcome.Succeeded;
+    }
+}

@@ -1,0 +1,132 @@
+using System.Text.Json;
+using Interview.Data.Hiring.Grading;
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Hiring.Interviewing;
+
+/// <summary>Stores scorecards, and hides them from an interviewer until they submit their own.</summary>
+public sealed class Scorecards(TeamAuthorizer authorizer, WrittenAnswers written)
+{
+    /// <summary>The maximum length of an interviewer's notes, in characters.</summary>
+    public const int MaxNotesLength = 50_000;
+
+    /// <summary>Lists a team's live interviews with their scorecards, newest first.</summary>
+    public Task<IReadOnlyList<LiveInterview>?> List(
+        Guid user, Guid teamId, LiveInterviewFilter filter, CancellationToken cancel = default) =>
+        authorizer.Read<IReadOnlyList<LiveInterview>>(
+            user, teamId, TeamRight.Read, async work => await Load(work, filter.Apply(work), cancel), cancel);
+
+    /// <summary>Returns a page of a team's live interviews with their scorecards, oldest first.</summary>
+    /// <param name="after">The last interview's ID on the previous page, or the empty ID.</param>
+    /// <param name="size">The maximum number of results.</param>
+    public Task<IReadOnlyList<LiveInterview>?> ListPage(
+        Guid user, Guid teamId, Guid after, int size, CancellationToken cancel = default) =>
+        authorizer.Read<IReadOnlyList<LiveInterview>>(user, teamId, TeamRight.Read, async work =>
+        {
+            var rows = work.QueryInterviews().Where(row => row.Id > after).OrderBy(row => row.Id).Take(size);
+            var interviews = await Load(work, rows, cancel);
+            interviews.Reverse();
+            return interviews;
+        }, cancel);
+
+    /// <summary>Submits or amends an interviewer's scorecard. The panel's last scorecard ends the interview.</summary>
+    public Task<TeamOutcome> Submit(
+        Guid user, Guid teamId, Guid interview, Scorecard scorecard, CancellationToken cancel = default) =>
+        authorizer.Write(user, teamId, TeamRight.Read, work =>
+            LiveInterviewControls.Change(work, interview, row => Submit(work, row, scorecard)), cancel);
+
+    private static async Task<TeamOutcome> Submit(TeamContext work, LiveInterviewRow interview, Scorecard scorecard)
+    {
+        var query = work.Db.Scorecards.Where(row => row.InterviewId == interview.Id && row.MemberId == work.User);
+        var stored = await query.SingleOrDefaultAsync(row => row.Content != null);
+        if (stored is null && !await LiveInterviewPanels.Includes(work, interview.Id))
+        {
+            return TeamOutcome.NotOnPanel;
+        }
+
+        var storedVersion = stored is null ? 0 : stored.AmendmentCount + 1;
+        if (scorecard.Version != storedVersion)
+        {
+            return TeamOutcome.EditConflict;
+        }
+
+        if (FindRefusal(scorecard, interview) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (stored is not null)
+        {
+            await Amend(work, query, stored, scorecard, interview.CandidateId);
+            return TeamOutcome.Succeeded;
+        }
+
+        // Delete the empty scorecard that data format 5 stored if the member opted out.
+        await query.ExecuteDeleteAsync();
+        return await Add(work, interview, scorecard);
+    }
+
+    private static async Task<TeamOutcome> Add(TeamContext work, LiveInterviewRow interview, Scorecard scorecard)
+    {
+        work.Db.Scorecards.Add(new ScorecardRow
+        {
+            InterviewId = interview.Id,
+            MemberId = work.User,
+            Content = JsonSerializer.Serialize(scorecard),
+            At = work.Now,
+        });
+        await work.WriteAuditEntry(TeamAction.SubmittedScorecard, interview.CandidateId);
+        var isLast = !await LiveInterviewPanels.QueryMissing(work).AnyAsync(row => row.InterviewId == interview.Id);
+        if (isLast)
+        {
+            return await LiveInterviewControls.End(work, interview);
+        }
+
+        return TeamOutcome.Succeeded;
+    }
+
+    private static async Task Amend(
+        TeamContext work, IQueryable<ScorecardRow> query, ScorecardRow stored, Scorecard scorecard, Guid candidate)
+    {
+        var json = JsonSerializer.Serialize(scorecard);
+        if (json == stored.Content)
+        {
+            return;
+        }
+
+        var before = JsonSerializer.Deserialize<Scorecard>(stored.Content!)!;
+        var first = stored.FirstRecommendation ?? before.Recommendation;
+        await query.ExecuteUpdateAsync(rows => rows
+            .SetProperty(row => row.Content, json)
+            .SetProperty(row => row.AmendmentCount, stored.AmendmentCount + 1)
+            .SetProperty(row => row.AmendedAt, work.Now)
+            .SetProperty(row => row.FirstRecommendation, first));
+
+        // The log outlives the candidate's data, so it doesn't say what changed.
+        await work.WriteAuditEntry(TeamAction.AmendedScorecard, candidate);
+    }
+
+    private static TeamOutcome? FindRefusal(Scorecard scorecard, LiveInterviewRow interview)
+    {
+        var texts = scorecard.Answers.Select(answer => answer.Notes).Append(scorecard.Summary);
+        if (texts.Any(text => text.Length > MaxNotesLength))
+        {
+            return TeamOutcome.NotesTooLong;
+        }
+
+        var items = LiveInterviewItem.Deserialize(interview.Items);
+        var isValid = Enum.IsDefined(scorecard.Recommendation) && scorecard.Answers.Length == items.Length
+            && scorecard.Answers.Zip(items).All(pair => pair.First.IsValidFor(pair.Second));
+        return isValid ? null : TeamOutcome.InvalidChoice;
+    }
+
+    private async Task<List<LiveInterview>> Load(
+        TeamContext work, IQueryable<LiveInterviewRow> rows, CancellationToken cancel)
+    {
+        var candidates = work.Db.Candidates.Where(candidate => rows.Any(row => row.CandidateId == candidate.Id));
+        var ungraded = await written.ListBlindCandidates(work, candidates, cancel);
+        var unscored = await LiveInterviewPanels.ListUnscoredCandidates(work, cancel);
+        return await new LiveInterviewReader(work, ungraded, unscored).Load(rows, cancel);
+    }
+}

@@ -1,0 +1,365 @@
+using Interview.Data.Deletions;
+using Interview.Data.Hiring.Sets;
+using Interview.Data.Model;
+using Interview.Data.Writing;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Hiring.Members;
+
+/// <summary>
+/// Manages hiring teams and their members. Members need accounts, so a lost cookie can't lose a team.
+/// </summary>
+public sealed class TeamStore(
+    ITransactionRunner transactions,
+    IDbContextFactory<InterviewDb> contexts,
+    TimeProvider time,
+    TeamAuthorizer authorizer,
+    ReservedQuestionPolicy reserved)
+{
+    /// <summary>The maximum length of a team's name, in characters.</summary>
+    public const int MaxNameLength = 100;
+
+    /// <summary>The number of owned teams at which a user can't create more.</summary>
+    public const int MaxOwned = 10;
+
+    private static readonly TimeSpan InvitationLifetime = TimeSpan.FromDays(7);
+
+    /// <summary>Creates a team with its first owner.</summary>
+    /// <returns>The team's ID.</returns>
+    public Task<TeamResult<Guid>> Create(Guid user, string name, CancellationToken cancel = default) =>
+        transactions.Run(db => Add(db, user, name), cancel);
+
+    /// <summary>Creates a team that has the reserved questions for good. The caller decides who may.</summary>
+    /// <returns>The team's ID.</returns>
+    public Task<TeamResult<Guid>> CreateWithReservedQuestions(
+        Guid user, string name, CancellationToken cancel = default) => transactions.Run(async db =>
+        {
+            var team = await Add(db, user, name);
+            if (team.Succeeded)
+            {
+                await db.Teams.Where(row => row.Id == team.Value)
+                    .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.LacksReservedQuestions, false));
+            }
+
+            return team;
+        }, cancel);
+
+    /// <summary>Lists the teams that a user belongs to, ordered by name.</summary>
+    public async Task<IReadOnlyList<Membership>> ListForUser(Guid user, CancellationToken cancel = default)
+    {
+        await using var db = await contexts.CreateDbContextAsync(cancel);
+        return await db.Members
+            .Where(member => member.UserId == user)
+            .Join(
+                db.Teams,
+                member => member.TeamId,
+                team => team.Id,
+                (member, team) => new { team.Id, team.Name, member.Role })
+            .OrderBy(item => item.Name).ThenBy(item => item.Id)
+            .Select(item => new Membership(item.Id, item.Name, item.Role))
+            .ToListAsync(cancel);
+    }
+
+    /// <summary>Returns what a user uses the site for. Trying a team's question set isn't studying.</summary>
+    public async Task<SiteUsage> GetUsage(Guid user, CancellationToken cancel = default)
+    {
+        const string TrialPrefix = TrialRuns.Slug + "-";
+        await using var db = await contexts.CreateDbContextAsync(cancel);
+        var hasStudiedPerTeam = await db.Members
+            .Where(member => member.UserId == user)
+            .Select(member => db.StudyPlans.Any(row => row.UserId == user)
+                || db.Sessions.Any(row => row.UserId == user && !row.Quiz.StartsWith(TrialPrefix))
+                || db.Attempts.Any(row => row.UserId == user && row.SessionId == null)
+                || db.MockSessions.Any(row => row.CandidateId == user))
+            .ToListAsync(cancel);
+        if (hasStudiedPerTeam.Count == 0)
+        {
+            return SiteUsage.Studying;
+        }
+
+        // There's a row for each of the user's teams, and they all have the same value.
+        return hasStudiedPerTeam[0] ? SiteUsage.Both : SiteUsage.Hiring;
+    }
+
+    /// <summary>Returns a team and its members, or null if the user can't access it.</summary>
+    public Task<Team?> Find(Guid user, Guid teamId, CancellationToken cancel = default) =>
+        authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        {
+            var memberRows = await work.Db.Members
+                .Where(member => member.TeamId == teamId)
+                .OrderBy(member => member.JoinedAt).ThenBy(member => member.UserId)
+                .Select(member => new
+                {
+                    Row = member,
+                    Email = work.Db.Accounts
+                        .Where(account => account.Id == member.UserId)
+                        .Select(account => account.Email)
+                        .FirstOrDefault(),
+                })
+                .ToListAsync(cancel);
+            var members = memberRows.Select(item =>
+                new Member(item.Row.UserId, item.Email, item.Row.Role, item.Row.JoinedAt)
+                {
+                    Assessments = ViewerAccess.GetVisibleIds(item.Row),
+                });
+            var row = await work.Db.Teams.SingleAsync(row => row.Id == teamId, cancel);
+            return new Team(teamId, row.Name, work.Role, [.. members])
+            {
+                ReviewsSets = row.ReviewsSets,
+                ReviewsQuestions = !row.SkipsQuestionApproval,
+                HasReservedQuestions = reserved.Allows(row),
+                SeesAll = work.VisibleAssessments is null,
+            };
+        }, cancel);
+
+    /// <summary>Renames a team.</summary>
+    public Task<TeamOutcome> Rename(Guid user, Guid teamId, string name, CancellationToken cancel = default) =>
+        authorizer.Write(user, teamId, TeamRight.Manage, async work =>
+        {
+            if (!IsValidName(name))
+            {
+                return TeamOutcome.InvalidTeamName;
+            }
+
+            var team = work.Db.Teams.Where(row => row.Id == teamId);
+            var before = (await team.SingleAsync()).Name;
+            var after = name.Trim();
+            var details = new AuditDetails { Detail = after, Before = before, After = after };
+            var updated = await team.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Name, after));
+            if (updated == 0)
+            {
+                return TeamOutcome.NotFound;
+            }
+
+            await work.WriteAuditEntry(TeamAction.RenamedOrganization, teamId, details);
+            return TeamOutcome.Succeeded;
+        }, cancel);
+
+    /// <summary>Sets whether a second person has to approve questions and question sets.</summary>
+    public Task<TeamOutcome> RequireApproval(
+        Guid user, Guid teamId, bool isWanted, CancellationToken cancel = default) =>
+        authorizer.Write(user, teamId, TeamRight.Manage, async work =>
+        {
+            var updated = await work.Db.Teams.Where(row => row.Id == teamId)
+                .ExecuteUpdateAsync(rows => rows
+                    .SetProperty(row => row.ReviewsSets, isWanted)
+                    .SetProperty(row => row.SkipsQuestionApproval, !isWanted));
+            if (updated == 0)
+            {
+                return TeamOutcome.NotFound;
+            }
+
+            await work.WriteAuditEntry(TeamAction.ChangedApproval, teamId, isWanted ? "on" : "off");
+            return TeamOutcome.Succeeded;
+        }, cancel);
+
+    /// <summary>Creates a single-use link to join the team, valid for a week.</summary>
+    /// <returns>The link's secret key, which is returned only once.</returns>
+    public Task<string?> Invite(Guid user, Guid teamId, TeamRole role, CancellationToken cancel = default) =>
+        authorizer.Write(user, teamId, TeamRight.Manage, work => Invite(work, role, LinkKey.Generate()), cancel);
+
+    /// <summary>Lists a team's valid member invitations, oldest first.</summary>
+    public Task<IReadOnlyList<MemberInvitation>?> ListInvitations(
+        Guid user, Guid teamId, CancellationToken cancel = default) =>
+        authorizer.Read<IReadOnlyList<MemberInvitation>>(user, teamId, TeamRight.Manage, async work =>
+        {
+            var rows = await TeamOffboarding.QueryAuthorizedInvitations(work.Db)
+                .Where(row => row.TeamId == teamId && row.ExpiresAt > work.Now)
+                .OrderBy(row => row.Id)
+                .ToListAsync(cancel);
+            var creators = await CreatorLookup.Load(work, cancel);
+            return rows.ConvertAll(
+                row => new MemberInvitation(row.Id, row.Role, row.ExpiresAt, creators.GetCreator(row.Id)));
+        }, cancel);
+
+    /// <summary>Revokes a member invitation.</summary>
+    public Task<TeamOutcome> Withdraw(
+        Guid user, Guid teamId, Guid invitation, CancellationToken cancel = default) =>
+        authorizer.Write(user, teamId, TeamRight.Manage, async work =>
+        {
+            var deleted = await work.Db.MemberInvitations
+                .Where(row => row.TeamId == teamId && row.Id == invitation)
+                .ExecuteDeleteAsync();
+            if (deleted == 0)
+            {
+                return TeamOutcome.NotFound;
+            }
+
+            await DeletionLog.Add(work.Db, DeletionKind.MemberInvitation, invitation, work.Now);
+            await work.WriteAuditEntry(TeamAction.WithdrewInvitation, invitation);
+            return TeamOutcome.Succeeded;
+        }, cancel);
+
+    /// <summary>Returns the team and role for an invitation key, or null if it's invalid or expired.</summary>
+    public async Task<MemberOffer?> FindOffer(string key, CancellationToken cancel = default)
+    {
+        await using var db = await contexts.CreateDbContextAsync(cancel);
+        return await QueryOpenInvitation(db, key)
+            .Join(
+                db.Teams,
+                invitation => invitation.TeamId,
+                team => team.Id,
+                (invitation, team) => new MemberOffer(team.Name, invitation.Role))
+            .SingleOrDefaultAsync(cancel);
+    }
+
+    /// <summary>Redeems an invitation link to join a team. An existing member keeps their role.</summary>
+    /// <returns>The team's ID, or null if the link is invalid or the user has no account.</returns>
+    public Task<Guid?> Join(Guid user, string key, CancellationToken cancel = default) => transactions.Run(
+        async db =>
+        {
+            var invitation = await QueryOpenInvitation(db, key).SingleOrDefaultAsync();
+            if (invitation is null || !await db.Accounts.AnyAsync(account => account.Id == user))
+            {
+                return (Guid?)null;
+            }
+
+            var teamId = invitation.TeamId;
+            await TeamContext.Lock(db, teamId);
+            if (await db.Members.AnyAsync(row => row.TeamId == teamId && row.UserId == user))
+            {
+                return teamId;
+            }
+
+            // If two users redeem the link concurrently, only one deletes it.
+            var deleted = await db.MemberInvitations.Where(row => row.Id == invitation.Id).ExecuteDeleteAsync();
+            if (deleted == 0)
+            {
+                return null;
+            }
+
+            var now = time.GetNow();
+            db.Members.Add(CreateMemberRow(teamId, user, invitation.Role, now));
+            await new TeamContext(db, user, teamId, invitation.Role, now).WriteAuditEntry(
+                TeamAction.Joined, user);
+            return teamId;
+        },
+        cancel);
+
+    /// <summary>Changes a member's role, unless no owner would remain.</summary>
+    public Task<TeamOutcome> ChangeRole(
+        Guid user, Guid teamId, Guid member, TeamRole role, CancellationToken cancel = default) =>
+        authorizer.Write(user, teamId, TeamRight.Manage, async work =>
+        {
+            await work.Lock();
+            var before = await work.Db.Members
+                .SingleOrDefaultAsync(row => row.TeamId == teamId && row.UserId == member);
+            if (!Enum.IsDefined(role))
+            {
+                return TeamOutcome.InvalidChoice;
+            }
+
+            if (role != TeamRole.Owner && !await HasOtherOwner(work.Db, teamId, member))
+            {
+                return TeamOutcome.LastOwner;
+            }
+
+            if (!await TeamOffboarding.TryChangeRole(work.Db, teamId, member, role))
+            {
+                return TeamOutcome.NotFound;
+            }
+
+            var details = new AuditDetails { Detail = $"{role}", Before = $"{before!.Role}", After = $"{role}" };
+            await work.WriteAuditEntry(TeamAction.ChangedRole, member, details);
+            return TeamOutcome.Succeeded;
+        }, cancel);
+
+    /// <summary>Removes a member, who may be the caller, unless no owner would remain.</summary>
+    public Task<TeamOutcome> Remove(Guid user, Guid teamId, Guid member, CancellationToken cancel = default) =>
+        authorizer.Write(user, teamId, member == user ? TeamRight.Read : TeamRight.Manage, async work =>
+        {
+            await work.Lock();
+            if (!await HasOtherOwner(work.Db, teamId, member))
+            {
+                return TeamOutcome.LastOwner;
+            }
+
+            if (!await TeamOffboarding.TryLeave(work.Db, teamId, member))
+            {
+                return TeamOutcome.NotFound;
+            }
+
+            await work.WriteAuditEntry(TeamAction.RemovedMember, member);
+            return TeamOutcome.Succeeded;
+        }, cancel);
+
+    /// <summary>
+    /// Creates a member invitation in the caller's transaction. Returns null if the role is undefined.
+    /// </summary>
+    internal static async Task<string?> Invite(TeamContext work, TeamRole role, string key)
+    {
+        if (!Enum.IsDefined(role))
+        {
+            return null;
+        }
+
+        var invitation = new MemberInvitationRow
+        {
+            Id = Guid.CreateVersion7(work.Now),
+            TeamId = work.TeamId,
+            KeyHash = LinkKey.Hash(key),
+            Role = role,
+            ExpiresAt = work.Now + InvitationLifetime,
+        };
+        work.Db.MemberInvitations.Add(invitation);
+        await work.WriteAuditEntry(TeamAction.InvitedMember, invitation.Id, $"{role}");
+        return key;
+    }
+
+    internal static MemberRow CreateMemberRow(Guid teamId, Guid user, TeamRole role, DateTimeOffset now) =>
+        new()
+        {
+            TeamId = teamId,
+            UserId = user,
+            Role = role,
+            Assessments = ViewerAccess.EmptyJson,
+            JoinedAt = now,
+        };
+
+    private static Task<bool> HasOtherOwner(InterviewDb db, Guid teamId, Guid member) =>
+        db.Members.AnyAsync(row =>
+            row.TeamId == teamId && row.UserId != member && row.Role == TeamRole.Owner);
+
+    private static bool IsValidName(string name) => EmailedNames.IsPlain(name) && name.Length <= MaxNameLength;
+
+    private IQueryable<MemberInvitationRow> QueryOpenInvitation(InterviewDb db, string key)
+    {
+        var hash = LinkKey.Hash(key);
+        var now = time.GetNow();
+        return TeamOffboarding.QueryAuthorizedInvitations(db).Where(row => row.KeyHash == hash && row.ExpiresAt > now);
+    }
+
+    private async Task<TeamResult<Guid>> Add(InterviewDb db, Guid user, string name)
+    {
+        await db.LockUser(user);
+        if (!IsValidName(name))
+        {
+            return TeamOutcome.InvalidTeamName;
+        }
+
+        if (!await db.Accounts.AnyAsync(account => account.Id == user))
+        {
+            return TeamOutcome.NotFound;
+        }
+
+        if (await db.Members.CountAsync(row => row.UserId == user && row.Role == TeamRole.Owner) >= MaxOwned)
+        {
+            return TeamOutcome.TooManyTeams;
+        }
+
+        var now = time.GetNow();
+        var id = Guid.CreateVersion7(now);
+        db.Teams.Add(new TeamRow
+        {
+            Id = id,
+            Name = name.Trim(),
+            CreatedAt = now,
+            SkipsQuestionApproval = true,
+            LacksReservedQuestions = true,
+        });
+        db.Members.Add(CreateMemberRow(id, user, TeamRole.Owner, now));
+        await new TeamContext(db, user, id, TeamRole.Owner, now).WriteAuditEntry(
+            TeamAction.CreatedOrganization, id);
+        return id;
+    }
+}

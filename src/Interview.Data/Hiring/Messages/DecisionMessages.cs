@@ -1,0 +1,183 @@
+using Interview.Data.Emails;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Grading;
+using Interview.Data.Hiring.People;
+using Interview.Data.Hiring.Reports;
+using Interview.Data.Hiring.Sets;
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Hiring.Messages;
+
+/// <summary>Tells candidates the decision on a test or an interview, with the team's message, not its reason.</summary>
+public sealed class DecisionMessages(TeamAuthorizer authorizer, EmailQueue queue, WrittenAnswers written)
+{
+    /// <summary>The maximum length of a decision message, in characters.</summary>
+    public const int MaxMessageLength = 4000;
+
+
+    /// <summary>Lists those of the given stages whose decision the member can see, or null if there's none.</summary>
+    public Task<IReadOnlyList<DecisionRecipient>?> ListRecipients(
+        Guid user, Guid teamId, IReadOnlyCollection<Guid> stageIds, CancellationToken cancel = default) =>
+        authorizer.Read<IReadOnlyList<DecisionRecipient>?>(user, teamId, TeamRight.Curate, async work =>
+        {
+            var recipients = new List<DecisionRecipient>();
+            foreach (var status in await ListStatuses(work, stageIds, cancel))
+            {
+                var recipient = await LoadRecipient(work, status, cancel);
+
+                // With the key, a member could act as the candidate.
+                recipients.Add(recipient with { To = recipient.To with { Key = null } });
+            }
+
+            return recipients.Count == 0 ? null : recipients;
+        }, cancel);
+
+    /// <summary>Counts the people who are waiting to be told a decision.</summary>
+    public Task<int?> CountUntold(Guid user, Guid teamId, CancellationToken cancel = default) =>
+        authorizer.Read<int?>(user, teamId, TeamRight.Curate, async work =>
+        {
+            var waiting = await new DecisionStatusReader(work, written, cancel).ListWaiting();
+            if (waiting.Count < 2)
+            {
+                return waiting.Count;
+            }
+
+            var firstRecords = await CandidateIdentity.MapToFirstRecords(work, CandidateIdentity.QueryConnected(work));
+            return waiting.DistinctBy(status => firstRecords.GetValueOrDefault(status.Record, status.Record)).Count();
+        }, cancel);
+
+    /// <summary>Emails a message or records it as copied, and posts it on the candidates' test pages.</summary>
+    /// <remarks>It skips those who were emailed, or have another or a later decision, so it's idempotent.</remarks>
+    /// <returns>The number of candidates that it didn't skip.</returns>
+    public async Task<TeamResult<int>> Send(
+        Guid user, Guid teamId, DecisionMailing letter, CancellationToken cancel = default)
+    {
+        if (!letter.IsValid)
+        {
+            return await authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidMessage, cancel);
+        }
+
+        var emails = await authorizer.Read(
+            user, teamId, TeamRight.Curate, work => BuildEmails(work, letter, cancel), cancel);
+        if (emails is null)
+        {
+            return TeamOutcome.NotFound;
+        }
+
+        return await authorizer.Write(user, teamId, TeamRight.Curate, work => TellAll(work, letter, emails), cancel);
+    }
+
+    /// <summary>Stops asking the team to tell these candidates, if they still have this decision.</summary>
+    public Task<TeamOutcome> Dismiss(
+        Guid user,
+        Guid teamId,
+        IReadOnlyCollection<Guid> stageIds,
+        Decision decision,
+        CancellationToken cancel = default) =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        {
+            await work.Lock();
+            var statuses = await ListStatuses(work, stageIds, CancellationToken.None);
+            foreach (var status in statuses.Where(status => status.IsWaiting && status.Decision == decision))
+            {
+                await DecisionMessageWriter.Dismiss(work, status);
+            }
+
+            return statuses.Count == 0 ? TeamOutcome.NotFound : TeamOutcome.Succeeded;
+        }, cancel);
+
+    /// <summary>Deletes the messages to candidates who are being anonymized, since they may name them.</summary>
+    internal static Task<int> RedactForInterviews(InterviewDb db, List<Guid> candidates) => db.LiveInterviews
+        .Where(row => candidates.Contains(row.CandidateId))
+        .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DecisionMessage, (string?)null));
+
+    /// <summary>Finds the address that a record without one gets its messages at.</summary>
+    internal static Task<string?> FindMergedEmail(InterviewDb db, Guid record, CancellationToken cancel) => (
+        from link in db.CandidateLinks
+        join otherLink in db.CandidateLinks on link.PersonId equals otherLink.PersonId
+        join other in db.Candidates on otherLink.CandidateId equals other.Id
+        where link.CandidateId == record && other.Email != null && other.Email != ""
+        orderby other.Id descending
+        select other.Email).FirstOrDefaultAsync(cancel);
+
+    private Task<List<DecisionStatus>> ListStatuses(
+        TeamContext work, IEnumerable<Guid> ids, CancellationToken cancel) =>
+        new DecisionStatusReader(work, written, cancel).List([.. ids]);
+
+    private async Task<DecisionRecipient> LoadRecipient(
+        TeamContext work, DecisionStatus status, CancellationToken cancel)
+    {
+        var record = await work.Db.Candidates.SingleAsync(row => row.Id == status.Record, cancel);
+        if (string.IsNullOrEmpty(record.Email))
+        {
+            record = record with { Email = await FindMergedEmail(work.Db, record.Id, cancel) ?? "" };
+        }
+
+        var test = await work.Db.Assessments.SingleAsync(row => row.Id == record.AssessmentId, cancel);
+        var to = await Addressee.Load(work.Db, test, record, queue.UnprotectKey(record.LockedKey), cancel);
+        if (status.Source.IsTest)
+        {
+            return new DecisionRecipient(status, to, test.AdvanceMessage, test.DeclineMessage)
+            {
+                HasTestPage = record.KeyHash is not null,
+            };
+        }
+
+        // The record's test may be for another role. Unlike a test's title, a set's can contain a link.
+        var set = await QuestionSets.QuerySet(work, status.Source.Id).SingleAsync(cancel);
+        var terms = to.Terms with { Title = EmailedNames.IsPlain(set.Title) ? set.Title : "" };
+        to = to with { Terms = terms, IsAboutInterview = true };
+        return new DecisionRecipient(status, to, set.AdvanceMessage, set.DeclineMessage)
+        {
+            HasTestPage = record is { KeyHash: not null, SessionId: not null },
+        };
+    }
+
+    /// <summary>Builds the encrypted emails by stage, or returns null if the member sees none of them.</summary>
+    private async Task<Dictionary<Guid, byte[]>?> BuildEmails(
+        TeamContext work, DecisionMailing letter, CancellationToken cancel)
+    {
+        var statuses = await ListStatuses(work, letter.Candidates, cancel);
+        var emails = new Dictionary<Guid, byte[]>();
+        foreach (var status in statuses.Where(_ => letter is { Write: not null, IsCopied: false }))
+        {
+            if (await LoadRecipient(work, status, cancel) is { HasEmail: true } recipient)
+            {
+                emails[status.Id] = queue.Protect(letter.Write!(recipient.To));
+            }
+        }
+
+        return statuses.Count == 0 ? null : emails;
+    }
+
+    private async Task<TeamResult<int>> TellAll(
+        TeamContext work, DecisionMailing letter, Dictionary<Guid, byte[]> emails)
+    {
+        await work.Lock();
+        var statuses = await ListStatuses(work, letter.Candidates, CancellationToken.None);
+        statuses.RemoveAll(status => !status.CanTell || status.Decision != letter.Decision || IsRepeat(status));
+        var emailCount = statuses.Count(status => emails.ContainsKey(status.Id));
+        if (emailCount > 0 && !await InvitationEmails.TryReserveQuota(work, emailCount, TeamAction.EmailedDecisions))
+        {
+            return TeamOutcome.TooManyDecisionEmails;
+        }
+
+        foreach (var status in statuses)
+        {
+            await DecisionMessageWriter.Save(work, status, letter, emails.GetValueOrDefault(status.Id));
+        }
+
+        foreach (var source in statuses.Select(status => status.Source).Distinct().Where(_ => letter.SavesAsTemplate))
+        {
+            await DecisionMessageWriter.SaveAsTemplate(work, source, letter);
+        }
+
+        return statuses.Count;
+
+        bool IsRepeat(DecisionStatus status) =>
+            !emails.ContainsKey(status.Id)
+            && (status.Sent?.Decision, status.Sent?.Message) == (letter.Decision, letter.Message)
+            && (status.IsTold || !letter.IsCopied);
+    }
+}

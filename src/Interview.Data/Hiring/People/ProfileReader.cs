@@ -1,0 +1,108 @@
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Grading;
+using Interview.Data.Hiring.Interviewing;
+using Interview.Data.Hiring.Reports;
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Hiring.People;
+
+/// <summary>Turns candidates' records into the profiles that one member may see.</summary>
+/// <param name="ungraded">The records whose tests the member still has to grade.</param>
+/// <param name="unscored">The records of the people whom the member still has to score.</param>
+internal sealed class ProfileReader(
+    TeamContext work, Dictionary<Guid, ProfileReader.Row> rows, HashSet<Guid> ungraded, HashSet<Guid> unscored)
+{
+    private bool CanCurate => work.Role.Allows(TeamRight.Curate);
+
+    public static async Task<ProfileReader> Load(
+        TeamContext work, IQueryable<CandidateRow> candidates, WrittenAnswers written, CancellationToken cancel)
+    {
+        var interviewRows = await work.QueryInterviews()
+            .Where(interview => candidates.Any(row => row.Id == interview.CandidateId))
+            .Select(interview => new { interview.CandidateId, IsCanceled = interview.CanceledAt != null })
+            .ToListAsync(cancel);
+        var interviews = interviewRows.ToLookup(interview => interview.CandidateId);
+        var rows = await Query(work, candidates.Where(row => !row.IsColleague)).ToListAsync(cancel);
+        return new ProfileReader(
+            work,
+            rows.ToDictionary(row => row.Record.Id, row => row with
+            {
+                Record = row.Record with
+                {
+                    InterviewCount = interviews[row.Record.Id].Count(interview => !interview.IsCanceled),
+                },
+                HasInterviews = interviews.Contains(row.Record.Id),
+            }),
+            await written.ListBlindCandidates(work, candidates, cancel),
+            await LiveInterviewPanels.ListUnscoredCandidates(work, cancel));
+    }
+
+    /// <summary>Lists a person's profile, plus an anonymous one for each test that the member grades blind.</summary>
+    public List<CandidateProfile> ListProfiles(List<Guid> person)
+    {
+        var visible = person.Select(id => rows.GetValueOrDefault(id)).OfType<Row>().Where(IsVisible)
+            .OrderByDescending(row => row.Record.Id)
+            .Select(ToRecord)
+            .ToList();
+        var anonymous = visible.FindAll(record => IsAnonymous(record.Id));
+        var identified = visible.FindAll(record => !IsAnonymous(record.Id));
+        var profiles = anonymous.ConvertAll(record => new CandidateProfile([record]));
+        if (identified.Count > 0)
+        {
+            profiles.Add(new CandidateProfile([.. identified]));
+        }
+
+        return profiles;
+    }
+
+    private static IQueryable<Row> Query(TeamContext work, IQueryable<CandidateRow> candidates) =>
+        from invitation in InvitationRecord.Query(work.Db, candidates, work.Now)
+        join assessment in work.Db.Assessments on invitation.Row.AssessmentId equals assessment.Id
+        select new Row(new CandidateRecord(
+            invitation.Row.Id, assessment.Id, invitation.Row.Number, invitation.Row.Name, assessment.Terms.KeepUntil)
+        {
+            Email = invitation.Row.Email == "" ? null : invitation.Row.Email,
+            TestTitle = assessment.IsInterviewOnly ? null : assessment.Terms.Title,
+            Status = invitation.Status,
+            HasResult = invitation.Session!.FinishedAt != null || invitation.Session.Deadline <= work.Now,
+            HasUnprovenEmail = invitation.Row.IsFromOpenLink && !invitation.Row.IsEmailProven,
+            Decision = assessment.IsInterviewOnly ? Decision.Open : invitation.Row.Decision,
+            HasDecisions = work.Db.Decisions.Any(decision => decision.CandidateId == invitation.Row.Id),
+        });
+
+    // Only members who can invite see candidates who have no result or interview yet.
+    private bool IsVisible(Row row) =>
+        CanCurate || row.HasInterviews || (row.Record.HasResult && work.CanSee(row.Record.Assessment));
+
+    private bool IsAnonymous(Guid record) => !CanCurate && ungraded.Contains(record);
+
+    private CandidateRecord ToRecord(Row row)
+    {
+        var record = row.Record;
+        var canSeeTest = work.CanSee(record.Assessment);
+        if (!canSeeTest)
+        {
+            record = record with { TestTitle = null, Status = default, HasResult = false, Email = null };
+        }
+
+        if (IsAnonymous(record.Id))
+        {
+            record = record with { Name = null, Email = null };
+        }
+
+        if (!canSeeTest || ungraded.Contains(record.Id) || unscored.Contains(record.Id))
+        {
+            record = record with { Decision = Decision.Open, HasDecisions = false, IsDecisionHidden = true };
+        }
+
+        return record;
+    }
+
+    /// <summary>A record before anything is hidden.</summary>
+    internal sealed record Row(CandidateRecord Record)
+    {
+        /// <summary>Whether the member can see any of its interviews, even a canceled one.</summary>
+        public bool HasInterviews { get; init; }
+    }
+}

@@ -1,0 +1,219 @@
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Grading;
+using Interview.Data.Hiring.Interviewing;
+using Interview.Data.Hiring.Messages;
+using Interview.Data.Hiring.Webhooks;
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Hiring.Reports;
+
+/// <summary>Records a team's hiring decisions and their reasons.</summary>
+public sealed class CandidateDecisions(
+    TeamAuthorizer authorizer, WrittenAnswers written, InterviewDecisions interviewDecisions)
+{
+    /// <summary>The maximum length of a decision's reason, in characters.</summary>
+    public const int MaxReasonLength = 2000;
+
+    /// <summary>The maximum number of tests and interviews that one command decides on.</summary>
+    public const int MaxStages = 200;
+
+
+    /// <summary>Records or reopens the decision on a candidate's test.</summary>
+    public Task<TeamOutcome> Decide(
+        Guid user,
+        Guid teamId,
+        Guid candidate,
+        Decision decision,
+        string reason,
+        CancellationToken cancel = default) =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        {
+            if (FindRefusal(decision, reason, stageCount: 1) is { } refusal)
+            {
+                return refusal;
+            }
+
+            await work.Lock();
+            if (await NeedsScorecard(work, [candidate]))
+            {
+                return TeamOutcome.ScorecardRequired;
+            }
+
+            return await Save(work, [candidate], Guid.CreateVersion7(work.Now), decision, reason.Trim());
+        }, cancel);
+
+    /// <summary>Makes the same decision on tests and interviews, skipping those that already have it.</summary>
+    /// <remarks>Saves nothing if any of them is unfinished, or if its candidate withdrew.</remarks>
+    public Task<TeamOutcome> DecideStages(
+        Guid user,
+        Guid teamId,
+        IReadOnlyCollection<Guid> testRecordIds,
+        IReadOnlyCollection<Guid> interviewIds,
+        Decision decision,
+        string reason,
+        CancellationToken cancel = default) =>
+        authorizer.Write(
+            user,
+            teamId,
+            TeamRight.Curate,
+            work => SaveStages(work, [.. testRecordIds.Distinct()], [.. interviewIds.Distinct()], decision, reason),
+            cancel);
+
+    /// <summary>
+    /// Lists a candidate's decisions, newest first. Others' are hidden while the member has to grade or score them.
+    /// </summary>
+    public Task<IReadOnlyList<DecisionEntry>?> ListForCandidate(
+        Guid user, Guid teamId, Guid candidate, CancellationToken cancel = default) =>
+        authorizer.Read<IReadOnlyList<DecisionEntry>?>(user, teamId, TeamRight.Read, async work =>
+        {
+            if (!await work.QueryCandidate(candidate).AnyAsync(cancel))
+            {
+                return null;
+            }
+
+            var ungraded = await written.ListBlindCandidates(work, work.QueryCandidate(candidate), cancel);
+            var seesAll = ungraded.Count == 0 && !await NeedsScorecard(work, [candidate]);
+            return await work.Db.Decisions
+                .Where(row => row.CandidateId == candidate && (seesAll || row.By == user))
+                .OrderByDescending(row => row.Id)
+                .Select(row => new DecisionEntry(
+                    row.At,
+                    work.Db.Accounts
+                        .Where(account => account.Id == row.By).Select(account => account.Email).FirstOrDefault(),
+                    row.Decision,
+                    row.Reason,
+                    row.By == Guid.Empty))
+                .ToListAsync(cancel);
+        }, cancel);
+
+    /// <summary>Saves a decision on tests, logs it, and notifies the team's systems.</summary>
+    /// <param name="id">The decision's ID, unless <see cref="DecisionIds"/> needs a later one.</param>
+    /// <returns>The outcome for the last test.</returns>
+    internal static async Task<TeamOutcome> Save(
+        TeamContext work, List<Guid> candidates, Guid id, Decision decision, string reason)
+    {
+        var outcome = TeamOutcome.Succeeded;
+        var saved = new List<Guid>();
+        id = await DecisionIds.PlaceLast(work, candidates, id);
+        foreach (var candidate in candidates)
+        {
+            var decided = await InvitationStore.Apply(work, candidate, record => record.Decide(decision, reason));
+            outcome = decided.Outcome;
+            if (!decided.Succeeded)
+            {
+                continue;
+            }
+
+            saved.Add(candidate);
+            work.Db.Decisions.Add(new DecisionRow
+            {
+                CandidateId = candidate,
+                Id = id,
+                By = work.User,
+                Decision = decision,
+                Reason = reason,
+                At = work.Now,
+                IsStageKnown = true,
+            });
+            await work.Db.SaveChangesAsync();
+
+            // Recheck the result, because one grade per answer is enough once there's a decision.
+            await FinalResultPublisher.FlagCandidate(work, candidate);
+        }
+
+        await InvitationStore.ClearDismissal(work.Db.Candidates.Where(row => saved.Contains(row.Id)));
+        await DecisionMessageWriter.CancelOutdatedEmails(work, saved);
+        await DecisionEvents.PublishForTests(work, saved, decision);
+        return outcome;
+    }
+
+    internal static TeamOutcome? FindRefusal(Decision decision, string reason, int stageCount)
+    {
+        if (!Enum.IsDefined(decision))
+        {
+            return TeamOutcome.InvalidChoice;
+        }
+
+        if (string.IsNullOrWhiteSpace(reason) || reason.Length > MaxReasonLength)
+        {
+            return TeamOutcome.InvalidDecisionReason;
+        }
+
+        return stageCount is 0 or > MaxStages ? TeamOutcome.InvalidSelection : null;
+    }
+
+    private static async Task<TeamResult<List<CandidateRow>>> LoadFinishedTests(TeamContext work, List<Guid> ids)
+    {
+        var tests = work.QueryAssessments().Select(row => row.Id);
+        var selected = work.Db.Candidates
+            .Where(row => ids.Contains(row.Id) && tests.Contains(row.AssessmentId) && !row.IsColleague);
+        var rows = await selected.OrderBy(row => row.Number).ToListAsync();
+        if (rows.Count != ids.Count)
+        {
+            return TeamOutcome.NotFound;
+        }
+
+        if (await NeedsScorecard(work, ids))
+        {
+            return TeamOutcome.ScorecardRequired;
+        }
+
+        if (rows.Find(row => row.Name is null || row.SessionId is null) is { } refused)
+        {
+            return refused.Name is null ? TeamOutcome.DataDeleted : TeamOutcome.NotStarted;
+        }
+
+        foreach (var test in rows.GroupBy(row => row.AssessmentId))
+        {
+            var finished = GradedAttempts.QueryFinishedIds(work.Db, test.Key, work.Now);
+            if (await selected.CountAsync(row => finished.Contains(row.SessionId!.Value)) != test.Count())
+            {
+                return TeamOutcome.StillRunning;
+            }
+        }
+
+        return rows;
+    }
+
+    private static async Task<bool> NeedsScorecard(TeamContext work, List<Guid> candidates) =>
+        (await LiveInterviewPanels.ListUnscoredCandidates(work, CancellationToken.None)).Overlaps(candidates);
+
+    private async Task<TeamOutcome> SaveStages(
+        TeamContext work, List<Guid> recordIds, List<Guid> interviewIds, Decision decision, string reason)
+    {
+        if (FindRefusal(decision, reason, recordIds.Count + interviewIds.Count) is { } refusal)
+        {
+            return refusal;
+        }
+
+        await work.Lock();
+        var tests = await LoadFinishedTests(work, recordIds);
+        var interviews = await interviewDecisions.LoadDecidable(work, interviewIds);
+        if (tests.Value is null || interviews.Value is null)
+        {
+            return tests.Succeeded ? interviews.Outcome : tests.Outcome;
+        }
+
+        var finished = LiveInterviewPanels.QueryFinished(work);
+        if (await finished.CountAsync(row => interviewIds.Contains(row.Id)) != interviewIds.Count)
+        {
+            return TeamOutcome.InterviewUnfinished;
+        }
+
+        // Repeating a stage's decision matters if another stage has overruled it since.
+        var overruled = await LatestDecisions.ListOverruled(work, recordIds, interviewIds, decision);
+        var changedTests = tests.Value.Where(row => row.Decision != decision || overruled.Contains(row.Id))
+            .Select(row => row.Id);
+        var changedInterviews = interviews.Value.FindAll(row => row.Decision != decision || overruled.Contains(row.Id));
+        await Save(work, [.. changedTests], Guid.CreateVersion7(work.Now), decision, reason.Trim());
+        await InterviewDecisions.Save(work, changedInterviews, decision, reason.Trim());
+        return TeamOutcome.Succeeded;
+    }
+}
+
+/// <summary>A decision about a candidate.</summary>
+/// <param name="By">The member's email address, or null if the account was deleted.</param>
+/// <param name="IsAutomatic">Whether the app reopened the decision by itself, in an upgrade.</param>
+public sealed record DecisionEntry(
+    DateTimeOffset At, string? By, Decision Decision, string Reason, bool IsAutomatic = false);

@@ -1,0 +1,78 @@
+using Interview.Data.Deletions;
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Hiring.Sets;
+
+/// <summary>Duplicates, archives, and deletes question sets.</summary>
+public sealed class SetLifecycle(TeamAuthorizer authorizer)
+{
+    /// <summary>Copies a set's rows, but not its candidates or approval. Both sets ask the same questions.</summary>
+    public Task<TeamResult<Guid>> Duplicate(
+        Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
+        authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Curate, async work =>
+        {
+            if (await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync() is not { } row)
+            {
+                return TeamOutcome.NotFound;
+            }
+
+            var title = $"{row.Title} (copy)";
+            return await QuestionSets.Add(
+                work, QuestionSets.IsValidTitle(title) ? title : row.Title, QuestionSets.ParseDraft(row));
+        }, cancel);
+
+    /// <summary>Archives or restores a set. Those who are already invited can take their test either way.</summary>
+    public Task<TeamOutcome> SetArchived(
+        Guid user, Guid teamId, Guid set, bool isArchived, CancellationToken cancel = default) =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        {
+            await work.Lock();
+            var query = QuestionSets.QuerySet(work, set);
+            if (await query.SingleOrDefaultAsync() is not { } stored)
+            {
+                return TeamOutcome.NotFound;
+            }
+
+            if (stored.IsArchived != isArchived)
+            {
+                await query.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.IsArchived, isArchived));
+                var action = isArchived ? TeamAction.ArchivedSet : TeamAction.RestoredSet;
+                await work.WriteAuditEntry(action, set, stored.Title);
+            }
+
+            return TeamOutcome.Succeeded;
+        }, cancel);
+
+    /// <summary>Deletes a set that has no test or interview. Its questions stay.</summary>
+    public Task<TeamOutcome> Delete(Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        {
+            await work.Lock();
+            if (await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync() is not { } row)
+            {
+                return TeamOutcome.NotFound;
+            }
+
+            if (!await TryDeleteUnused(work.Db, set))
+            {
+                return TeamOutcome.SetInUse;
+            }
+
+            await DeletionLog.Add(work.Db, DeletionKind.QuestionSet, set, work.Now);
+            await work.WriteAuditEntry(TeamAction.DeletedSet, set, row.Title);
+            return TeamOutcome.Succeeded;
+        }, cancel);
+
+    internal static async Task<bool> TryDeleteUnused(InterviewDb db, Guid set)
+    {
+        if (await db.Assessments.AnyAsync(row => row.SetId == set)
+            || await db.LiveInterviews.AnyAsync(row => row.SetId == set))
+        {
+            return false;
+        }
+
+        await db.TeamQuestionEvents.Where(row => row.QuestionId == set).ExecuteDeleteAsync();
+        return await db.QuestionSets.Where(row => row.Id == set).ExecuteDeleteAsync() > 0;
+    }
+}

@@ -1,0 +1,159 @@
+using System.Text.Json;
+using Interview.Data.Hiring.Sets;
+using Interview.Data.Hiring.TeamQuestions;
+using Interview.Data.Model;
+using Interview.Data.Questions;
+using Interview.Questions;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Hiring.Sets.Updating;
+
+/// <summary>Returns a set and its questions to what its invited candidates get.</summary>
+public sealed class SetDiscards(
+    TeamAuthorizer authorizer, PendingEditLoader loader, OwnQuestions own, TeamQuestionStore questionStore)
+{
+    /// <summary>Discards the pending edits, unless there are newer ones. A retired question stays retired.</summary>
+    /// <param name="basis">The <see cref="PendingUpdate.Basis"/> that the member saw.</param>
+    public Task<TeamResult<DiscardedEdits>> Discard(
+        Guid user, Guid teamId, Guid set, string basis, CancellationToken cancel = default) =>
+        authorizer.Write<TeamResult<DiscardedEdits>>(user, teamId, TeamRight.Curate, async work =>
+        {
+            var found = await LockAndLoad(work, set, basis);
+            if (found.Value is not { } pending)
+            {
+                return found.Outcome;
+            }
+
+            // Questions whose edits weren't listed, such as a new explanation, keep them.
+            var listed = pending.Edits.Select(edit => edit.QuestionId).OfType<string>();
+            return await Restore(work, pending, listed);
+        }, cancel);
+
+    /// <summary>Moves the pending edits to a new set, which gets its own copies of the edited questions.</summary>
+    public async Task<TeamResult<Guid>> SaveAsNewSet(
+        Guid user, Guid teamId, Guid set, string basis, CancellationToken cancel = default)
+    {
+        // Parsing the copies is too slow for the transaction.
+        var seen = await authorizer.Read(
+            user, teamId, TeamRight.Curate, work => loader.Load(work, set, cancel), cancel);
+        if (seen is null || seen.Basis != basis)
+        {
+            return seen is null ? TeamOutcome.NotFound : TeamOutcome.EditConflict;
+        }
+
+        var copies = CopyEditedQuestions(seen);
+        return await authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Curate, async work =>
+        {
+            var found = await LockAndLoad(work, set, basis);
+            var outcome = found.Succeeded ? await questionStore.Save(work, copies.Values) : found.Outcome;
+            if (outcome != TeamOutcome.Succeeded)
+            {
+                return outcome;
+            }
+
+            var row = found.Value!.Set;
+            await Restore(work, found.Value, copies.Keys);
+            var draft = copies.Aggregate(
+                row.Draft, (json, copy) => json.Replace(copy.Key, copy.Value.Id, StringComparison.Ordinal));
+            var title = QuestionSets.IsValidTitle($"{row.Title} (copy)") ? $"{row.Title} (copy)" : row.Title;
+            return await QuestionSets.Add(work, title, JsonSerializer.Deserialize<SetDefinition>(draft)!);
+        }, cancel);
+    }
+
+    /// <summary>Brings discarded edits back, unless the set or one of those questions was edited since.</summary>
+    public Task<TeamOutcome> Undo(
+        Guid user, Guid teamId, DiscardedEdits discarded, CancellationToken cancel = default) =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        {
+            await work.Lock();
+            if (await QuestionSets.QuerySet(work, discarded.Set.Id).SingleOrDefaultAsync() is not { } set)
+            {
+                return TeamOutcome.NotFound;
+            }
+
+            var hashes = discarded.Questions.ConvertAll(question => question.RestoredHash);
+            var unchanged = await TeamQuestionStore.QueryRows(work).CountAsync(row =>
+                hashes.Contains(row.ContentHash) && row.IncompleteSource == null
+                    && row.State == TeamQuestionState.Published);
+            if (unchanged < hashes.Count || !SetMerge.AreEqual(QuestionSets.ParseDraft(set), discarded.Restored))
+            {
+                return TeamOutcome.EditConflict;
+            }
+
+            foreach (var (edited, _) in discarded.Questions)
+            {
+                await SaveQuestion(work, edited, "Brought back a discarded edit.");
+            }
+
+            return await QuestionSets.Update(work, set.Id, set.Title, QuestionSets.ParseDraft(discarded.Set));
+        }, cancel);
+
+    private static async Task<DiscardedEdits> Restore(TeamContext work, PendingEdits pending, IEnumerable<string> ids)
+    {
+        var live = pending.Rows.Live;
+        var discarded = new DiscardedEdits(pending.Set, live.Definition, []);
+        foreach (var item in live.Items.IntersectBy(ids, item => item.Question, StringComparer.Ordinal))
+        {
+            var key = OwnQuestions.ParseKey(item.Question);
+            var edited = await TeamQuestionStore.QueryRows(work).SingleOrDefaultAsync(row => row.Id == key);
+            if (edited is null || edited.State == TeamQuestionState.Retired)
+            {
+                continue;
+            }
+
+            // The test already has this text, so it needs no second approval.
+            var snapshot = await work.Db.Contents.SingleAsync(row => row.Hash == item.ContentHash);
+            var source = snapshot.RevisedSource ?? snapshot.Source;
+            var restored = edited with
+            {
+                Source = source,
+                ContentHash = LinkKey.Hash(source),
+                IncompleteSource = null,
+                State = TeamQuestionState.Published,
+            };
+            await SaveQuestion(work, restored, "Discarded an edit.");
+            discarded.Questions.Add((edited, restored.ContentHash));
+        }
+
+        await QuestionSets.Update(work, pending.Set.Id, pending.Set.Title, live.Definition);
+        return discarded;
+    }
+
+    private static async Task SaveQuestion(TeamContext work, OwnQuestionRow row, string comment)
+    {
+        await TeamQuestionEvents.KeepTexts(work, [row.Id]);
+        work.Db.Entry(row with { ChangedAt = work.Now }).State = EntityState.Modified;
+        TeamQuestionEvents.AddUnsaved(work, row.Id, row.ContentHash, TeamQuestionStep.Written, comment);
+        await work.Db.SaveChangesAsync();
+    }
+
+    /// <summary>Copies the edited fixed questions, by original ID. Both sets share the pools of their draws.</summary>
+    private Dictionary<string, Question> CopyEditedQuestions(PendingEdits pending)
+    {
+        var edited = pending.Questions
+            .Where(edit => edit.Summary.Effect != EditEffect.None && edit.Summary.Part!.IsQuestion(edit.Before.Id))
+            .Select(edit => edit.After);
+        var copies = new Dictionary<string, Question>(StringComparer.Ordinal);
+        foreach (var (question, id) in edited.Zip(own.NewIds()))
+        {
+            var source = question.Source.Replace(question.Id, id, StringComparison.Ordinal);
+            if (own.Parse(id, source).Question is { } copy)
+            {
+                copies[question.Id] = copy;
+            }
+        }
+
+        return copies;
+    }
+
+    private async Task<TeamResult<PendingEdits>> LockAndLoad(TeamContext work, Guid set, string basis)
+    {
+        await work.Lock();
+        if (await loader.Load(work, set, CancellationToken.None) is not { } pending)
+        {
+            return TeamOutcome.NotFound;
+        }
+
+        return pending.Basis == basis ? pending : TeamOutcome.EditConflict;
+    }
+}

@@ -1,0 +1,164 @@
+using System.Collections.Immutable;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Reports;
+using Interview.Data.Hiring.Sets;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Hiring.Sets.Updating;
+
+/// <summary>Gives a set's edits to the invited candidates who haven't started.</summary>
+public sealed class SetUpdates(TeamAuthorizer authorizer, PendingEditLoader loader, SetUpdatePlanner planner)
+{
+    private const int MaxAttempts = 10;
+
+    /// <summary>Lists the edits that the set's open test doesn't have, or returns null if there's no test.</summary>
+    public Task<PendingUpdate?> FindPending(
+        Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
+        authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        {
+            var pending = await loader.Load(work, set, cancel);
+            return pending is null ? null : await Summarize(work, pending, cancel);
+        }, cancel);
+
+    /// <summary>Says whom an update would affect, and how. Returns null if the set has no open test.</summary>
+    /// <param name="update">The member's choices so far. Its basis may be outdated.</param>
+    public Task<SetUpdatePreview?> Preview(
+        Guid user, Guid teamId, Guid set, SetUpdateRequest update, CancellationToken cancel = default) =>
+        authorizer.Read(user, teamId, TeamRight.Review, async work =>
+        {
+            if (await planner.Plan(work, set, update, cancel) is not { } plan)
+            {
+                return null;
+            }
+
+            var canCurate = work.Role.Allows(TeamRight.Curate);
+            var statuses = QueryStatuses(work, plan.Pending);
+            return new SetUpdatePreview(
+                await Summarize(work, plan.Pending, cancel),
+                plan.Tests.Max(test => test.Effect),
+                await statuses.CountAsync(status => status == InvitationStatus.Started, cancel),
+                await statuses.CountAsync(status => status == InvitationStatus.Finished, cancel),
+                canCurate ? await ListScores(work, plan, cancel) : [],
+                await work.QueryOpenTests(set).CountAsync(cancel) - plan.Tests.Count)
+            {
+                EarlierTexts = [.. canCurate ? plan.EarlierTexts : plan.EarlierTexts.Select(HideNames)],
+                EarlierCandidates = await CountEarlierCandidates(work, plan.Pending, cancel),
+            };
+        }, cancel);
+
+    /// <summary>Updates the set's open tests, unless the preview is outdated or the team requires approval.</summary>
+    public async Task<TeamResult<AppliedUpdate>> Apply(
+        Guid user, Guid teamId, Guid set, SetUpdateRequest update, CancellationToken cancel = default)
+    {
+        TeamResult<AppliedUpdate> result = TeamOutcome.EditConflict;
+        for (var attempt = 0; attempt < MaxAttempts && result.Outcome == TeamOutcome.EditConflict; attempt++)
+        {
+            var plan = await authorizer.Read(user, teamId, TeamRight.Curate, Plan, cancel);
+            if (plan is null || plan.Request != update || plan.HasOutdatedChoice)
+            {
+                return plan is null ? TeamOutcome.NotFound : TeamOutcome.EditConflict;
+            }
+
+            result = await authorizer.Write(user, teamId, TeamRight.Curate, work => Commit(work, plan), cancel);
+        }
+
+        return result;
+
+        Task<SetUpdatePlan?> Plan(TeamContext work) => planner.Plan(work, set, update, cancel);
+    }
+
+    /// <summary>Asks for a second member's approval, which applies the update.</summary>
+    public Task<TeamOutcome> RequestApproval(
+        Guid user, Guid teamId, Guid set, SetUpdateRequest update, CancellationToken cancel = default) =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        {
+            await work.Lock();
+            var pending = await loader.Load(work, set, CancellationToken.None);
+            if (pending is null || pending.Basis != update.Basis)
+            {
+                return pending is null ? TeamOutcome.NotFound : TeamOutcome.EditConflict;
+            }
+
+            if (!pending.Draft.Faults.IsEmpty)
+            {
+                return TeamOutcome.SetHasErrors;
+            }
+
+            // If only questions changed, the author is whoever asks, rather than whoever last edited the rows.
+            if (SetMerge.AreEqual(pending.Rows.Live.Definition, pending.Rows.Draft.Definition))
+            {
+                await QuestionSets.QuerySet(work, set)
+                    .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ChangedBy, user));
+            }
+
+            await SetReviews.RequestApproval(work, set, update);
+            return TeamOutcome.Succeeded;
+        }, cancel);
+
+    /// <summary>Undoes an update, unless someone has started or changed the test since. The edits stay.</summary>
+    public Task<TeamOutcome> Undo(
+        Guid user, Guid teamId, AppliedUpdate applied, CancellationToken cancel = default) =>
+        authorizer.Write(user, teamId, TeamRight.Curate, applied.Undo, cancel);
+
+    private static EarlierText HideNames(EarlierText text) =>
+        text with { Changes = [.. text.Changes.Select(change => change with { Name = "A candidate" })] };
+
+    private static Task<int> CountEarlierCandidates(TeamContext work, PendingEdits pending, CancellationToken cancel)
+    {
+        var updated = pending.Tests.ConvertAll(test => test.Id);
+        var others = work.QueryAssessments().Where(row => row.SetId == pending.Set.Id && !updated.Contains(row.Id))
+            .Select(row => row.Id);
+        return work.Db.Candidates.CountAsync(row => others.Contains(row.AssessmentId) && row.SessionId != null, cancel);
+    }
+
+    private static IQueryable<InvitationStatus> QueryStatuses(TeamContext work, PendingEdits pending)
+    {
+        var tests = pending.Tests.ConvertAll(test => test.Id);
+        var invited = work.Db.Candidates.Where(row => tests.Contains(row.AssessmentId));
+        return InvitationRecord.Query(work.Db, invited, work.Now).Select(invitation => invitation.Status);
+    }
+
+    private static async Task<ImmutableArray<(Guid, CorrectionPreview)>> ListScores(
+        TeamContext work, SetUpdatePlan plan, CancellationToken cancel)
+    {
+        var scores = new List<(Guid, CorrectionPreview)>();
+        foreach (var test in plan.Tests.Where(test => test.Scores is not null))
+        {
+            scores.Add((test.Test.Id, await Corrections.HideDecisions(work, test.Scores!, cancel)));
+        }
+
+        return [.. scores];
+    }
+
+    private async Task<PendingUpdate> Summarize(TeamContext work, PendingEdits pending, CancellationToken cancel)
+    {
+        var notStarted = await QueryStatuses(work, pending)
+            .CountAsync(status => status == InvitationStatus.Invited || status == InvitationStatus.Undelivered, cancel);
+        var requested = SetUpdateRequest.Find(pending.Set);
+        var isOutdated = requested is not null && await IsOutdated(work, pending, requested, cancel);
+        return new PendingUpdate(pending.Basis, pending.Edits, notStarted)
+        {
+            Tests = [.. pending.Tests.Select(test => test.Id)],
+            Requested = isOutdated ? null : requested,
+            IsRequestOutdated = isOutdated,
+        };
+    }
+
+    private async Task<bool> IsOutdated(
+        TeamContext work, PendingEdits pending, SetUpdateRequest requested, CancellationToken cancel)
+    {
+        if (requested.Basis != pending.Basis)
+        {
+            return true;
+        }
+
+        return requested.Choices.Any(choice => choice.ConfirmedBasis is not null)
+            && await planner.Plan(work, pending.Set.Id, requested, cancel) is { HasOutdatedChoice: true };
+    }
+
+    private async Task<TeamResult<AppliedUpdate>> Commit(TeamContext work, SetUpdatePlan plan)
+    {
+        await work.Lock();
+        return await SetReviews.AreRequired(work) ? TeamOutcome.ApprovalRequired : await planner.Commit(work, plan);
+    }
+}

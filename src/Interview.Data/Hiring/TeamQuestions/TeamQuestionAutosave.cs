@@ -1,0 +1,122 @@
+using Interview.Data.Code;
+using Interview.Data.Model;
+using Interview.Data.Questions;
+using Interview.Questions;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Hiring.TeamQuestions;
+
+/// <summary>Saves a team's question while a member types, even if it isn't valid yet.</summary>
+public sealed class TeamQuestionAutosave(
+    TeamAuthorizer authorizer, ExerciseProofs proofs, TeamQuestionStore questionStore, QuestionRevisions revisions)
+{
+    /// <summary>A member's edits within this time share one entry in the history and the audit log.</summary>
+    private static readonly TimeSpan HistoryInterval = TimeSpan.FromMinutes(10);
+
+    /// <summary>Saves a valid question, unless someone else has changed it. The call is idempotent.</summary>
+    public async Task<TeamOutcome> Save(Guid user, Guid teamId, AutosaveEdit edit, CancellationToken cancel = default)
+    {
+        var question = edit.Question;
+        if (!await proofs.AreValid(user, [question], cancel))
+        {
+            return await authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
+        }
+
+        return await authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        {
+            var found = await FindUnchanged(work, question.Id, edit.Basis, question.Source);
+            if (found.Value is not { } row)
+            {
+                return found.Outcome;
+            }
+
+            await SetIncompleteSource(work, row, source: null);
+            return await SaveText(work, row, edit);
+        }, cancel);
+    }
+
+    /// <summary>Keeps text that isn't a valid question beside the last text that was. The call is idempotent.</summary>
+    /// <param name="basis">The <see cref="TeamQuestion.LatestSource"/> that the member edited.</param>
+    public Task<TeamOutcome> SaveIncomplete(
+        Guid user, Guid teamId, string id, string basis, string source, CancellationToken cancel = default) =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        {
+            var found = await FindUnchanged(work, id, basis, source);
+            if (found.Value is { } row)
+            {
+                await SetIncompleteSource(work, row, source == row.Source ? null : source);
+            }
+
+            return found.Outcome;
+        }, cancel);
+
+    private static async Task<TeamResult<OwnQuestionRow>> FindUnchanged(
+        TeamContext work, string id, string basis, string source)
+    {
+        await work.Lock();
+        var key = OwnQuestions.ParseKey(id);
+        var stored = await TeamQuestionStore.QueryRows(work).AsNoTracking().SingleOrDefaultAsync(row => row.Id == key);
+        if (stored is null || stored.State == TeamQuestionState.Retired)
+        {
+            return TeamOutcome.NotFound;
+        }
+
+        var latest = stored.IncompleteSource ?? stored.Source;
+        return latest == basis || latest == source ? stored : TeamOutcome.EditConflict;
+    }
+
+    private static Task<int> SetIncompleteSource(TeamContext work, OwnQuestionRow stored, string? source) =>
+        TeamQuestionStore.QueryRows(work).Where(row => row.Id == stored.Id)
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.IncompleteSource, source));
+
+    private async Task<TeamOutcome> SaveText(TeamContext work, OwnQuestionRow stored, AutosaveEdit edit)
+    {
+        if (stored.ContentHash == edit.Question.ContentHash || await TryContinueEdit(work, stored, edit))
+        {
+            return TeamOutcome.Succeeded;
+        }
+
+        return await questionStore.SaveAndAudit(work, edit.Question);
+    }
+
+    /// <summary>Extends the member's latest edit, if it's recent and nothing has happened to it since.</summary>
+    private async Task<bool> TryContinueEdit(TeamContext work, OwnQuestionRow stored, AutosaveEdit edit)
+    {
+        var question = edit.Question;
+        var events = work.Db.TeamQuestionEvents.Where(row => row.QuestionId == stored.Id);
+        var last = await events.OrderByDescending(row => row.Id).FirstOrDefaultAsync();
+        if (last is not { Step: TeamQuestionStep.Written, Comment: "" } || last.By != work.User
+            || last.At < edit.OpenedAt)
+        {
+            return false;
+        }
+
+        var stateAfterEdit = await TeamQuestionStore.RequiresApproval(work)
+            ? TeamQuestionState.Draft
+            : TeamQuestionState.Published;
+        if (stored.State != stateAfterEdit || work.Now - last.At > HistoryInterval)
+        {
+            return false;
+        }
+
+        await events.Where(row => row.Id == last.Id)
+            .ExecuteUpdateAsync(rows => rows
+                .SetProperty(row => row.ContentHash, question.ContentHash)
+                .SetProperty(row => row.Source, (string?)null));
+        await TeamQuestionStore.QueryRows(work).Where(row => row.Id == stored.Id).ExecuteUpdateAsync(rows => rows
+            .SetProperty(row => row.Source, question.Source)
+            .SetProperty(row => row.ContentHash, question.ContentHash)
+            .SetProperty(row => row.ChangedAt, work.Now));
+        if (stateAfterEdit == TeamQuestionState.Published)
+        {
+            await revisions.ContinueEdit(work, question);
+        }
+
+        return true;
+    }
+}
+
+/// <summary>A valid text from a question's editor.</summary>
+/// <param name="Basis">The <see cref="TeamQuestion.LatestSource"/> that the member edited.</param>
+/// <param name="OpenedAt">When the editor was opened. The text that it had then stays in the history.</param>
+public sealed record AutosaveEdit(string Basis, Question Question, DateTimeOffset OpenedAt);

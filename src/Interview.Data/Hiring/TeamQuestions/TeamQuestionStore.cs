@@ -1,0 +1,353 @@
+using Interview.Data.Code;
+using Interview.Data.Model;
+using Interview.Data.Questions;
+using Interview.Data.Sessions;
+using Interview.Questions;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Hiring.TeamQuestions;
+
+/// <summary>
+/// Manages teams' custom questions. <see cref="OwnQuestions"/> generates their IDs and parses their source.
+/// </summary>
+public sealed class TeamQuestionStore(
+    TeamAuthorizer authorizer, OwnQuestions own, ExerciseProofs proofs, QuestionRevisions revisions)
+{
+    /// <summary>The maximum length of a comment, in characters.</summary>
+    public const int MaxCommentLength = 4000;
+
+    /// <summary>Lists a team's custom questions, oldest first.</summary>
+    public Task<IReadOnlyList<TeamQuestion>?> ListForTeam(
+        Guid user, Guid teamId, CancellationToken cancel = default) =>
+        authorizer.Read<IReadOnlyList<TeamQuestion>>(user, teamId, TeamRight.Read, async work =>
+        {
+            var rows = await QueryRows(work).OrderBy(row => row.Id).ToListAsync(cancel);
+            return [.. rows.Select(ToTeamQuestion).OfType<TeamQuestion>()];
+        }, cancel);
+
+    /// <summary>Returns a team's question with its history, or null if not found.</summary>
+    public Task<TeamQuestion?> Find(Guid user, Guid teamId, string id, CancellationToken cancel = default) =>
+        authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        {
+            var key = OwnQuestions.ParseKey(id);
+            var found = await QueryRows(work).SingleOrDefaultAsync(row => row.Id == key, cancel);
+            if (found is null || ToTeamQuestion(found) is not { } teamQuestion)
+            {
+                return null;
+            }
+
+            return teamQuestion with { Events = [.. await TeamQuestionEvents.List(work, found.Id, cancel)] };
+        }, cancel);
+
+    /// <summary>Creates or updates a question. A coding exercise must pass the judge's validation.</summary>
+    /// <param name="question">The question parsed by <see cref="OwnQuestions"/>.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
+    public async Task<TeamOutcome> Save(
+        Guid user, Guid teamId, Question question, CancellationToken cancel = default)
+    {
+        if (!await proofs.AreValid(user, [question], cancel))
+        {
+            return await authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
+        }
+
+        return await authorizer.Write(
+            user, teamId, TeamRight.Curate, work => SaveAndAudit(work, question), cancel);
+    }
+
+    /// <summary>Updates a question, unless it has changed since the member started editing.</summary>
+    /// <param name="basis">The content hash of the text that the member began with.</param>
+    /// <param name="question">The new text.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
+    public async Task<TeamOutcome> Replace(
+        Guid user, Guid teamId, string basis, Question question, CancellationToken cancel = default)
+    {
+        if (!await proofs.AreValid(user, [question], cancel))
+        {
+            return await authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
+        }
+
+        return await authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        {
+            await work.Lock();
+            var key = OwnQuestions.ParseKey(question.Id);
+            var stored = QueryRows(work).Where(row => row.Id == key);
+            if (!await stored.AnyAsync(row => row.ContentHash == basis))
+            {
+                return await stored.AnyAsync() ? TeamOutcome.EditConflict : TeamOutcome.NotFound;
+            }
+
+            return await SaveAndAudit(work, question);
+        }, cancel);
+    }
+
+    /// <summary>
+    /// Applies a workflow step to a question, or adds a comment. Authors can't approve their own text.
+    /// </summary>
+    /// <param name="id">The question's id.</param>
+    /// <param name="contentHash">
+    /// The hash of the version that the member saw. The call fails if there's a newer version.
+    /// </param>
+    /// <param name="step">Any but <see cref="TeamQuestionStep.Written"/>.</param>
+    /// <param name="comment">The comment. Required only for <see cref="TeamQuestionStep.Commented"/>.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
+    public Task<TeamOutcome> ApplyStep(
+        Guid user,
+        Guid teamId,
+        string id,
+        string contentHash,
+        TeamQuestionStep step,
+        string comment,
+        CancellationToken cancel = default) =>
+        authorizer.Write(user, teamId, TeamRight.Review, async work =>
+        {
+            if (TeamQuestionWorkflow.FindCommentRefusal(step, comment) is { } refusal)
+            {
+                return refusal;
+            }
+
+            var key = OwnQuestions.ParseKey(id);
+            var item = await QueryRows(work).SingleOrDefaultAsync(row => row.Id == key);
+            if (item?.State is not { } state)
+            {
+                return TeamOutcome.NotFound;
+            }
+
+            if (item.ContentHash != contentHash)
+            {
+                return TeamOutcome.EditConflict;
+            }
+
+            var next = await GetNextState(work, item, state, step);
+            if (!next.Succeeded)
+            {
+                return next.Outcome;
+            }
+
+            return await SaveStep(work, item, step, next.Value, comment);
+        }, cancel);
+
+    /// <summary>Publishes all drafts and questions in review, unless the team requires approval.</summary>
+    /// <returns>The number of questions published.</returns>
+    public Task<TeamResult<int>> PublishWaiting(Guid user, Guid teamId, CancellationToken cancel = default) =>
+        authorizer.Write<TeamResult<int>>(user, teamId, TeamRight.Curate, async work =>
+        {
+            await work.Lock();
+            var waiting = QueryRows(work)
+                .Where(row => row.State == TeamQuestionState.Draft || row.State == TeamQuestionState.InReview);
+            if (await RequiresApproval(work))
+            {
+                return TeamOutcome.ApprovalRequired;
+            }
+
+            if (!await waiting.AnyAsync())
+            {
+                return 0;
+            }
+
+            var items = await waiting.ToListAsync();
+            foreach (var item in items)
+            {
+                TeamQuestionEvents.AddUnsaved(work, item.Id, item.ContentHash, TeamQuestionStep.Published, comment: "");
+            }
+
+            await ReviseSnapshots(work, items);
+            var count = await waiting.ExecuteUpdateAsync(
+                rows => rows.SetProperty(row => row.State, TeamQuestionState.Published));
+            await work.WriteAuditEntry(TeamAction.PublishedWaitingItems, teamId, $"{count}");
+            return count;
+        }, cancel);
+
+    /// <summary>
+    /// Saves all of these questions, or none. They're drafts if the team requires approval, and otherwise published.
+    /// </summary>
+    internal async Task<TeamOutcome> Save(
+        TeamContext work, IReadOnlyCollection<Question> questions, string comment = "")
+    {
+        var byKey = questions.ToLookup(question => OwnQuestions.ParseKey(question.Id));
+        if (byKey.Any(group => group.Key is null || group.Count() > 1))
+        {
+            return TeamOutcome.InvalidQuestionId;
+        }
+
+        await work.Lock();
+        var keys = byKey.Select(group => group.Key!.Value).ToList();
+        var known = await QueryRows(work)
+            .Where(row => keys.Contains(row.Id))
+            .Select(row => new { row.Id, row.ContentHash, row.State })
+            .ToDictionaryAsync(row => row.Id);
+        var added = keys.Where(key => !known.ContainsKey(key)).ToList();
+        if (await FindRefusal(work, keys, added) is { } refusal)
+        {
+            return refusal;
+        }
+
+        await TeamQuestionEvents.KeepTexts(work, [.. known.Keys]);
+        var state = await RequiresApproval(work) ? TeamQuestionState.Draft : TeamQuestionState.Published;
+        foreach (var key in keys)
+        {
+            var question = byKey[key].Single();
+            var stored = known.GetValueOrDefault(key);
+            var isWaiting = stored?.State is TeamQuestionState.Draft or TeamQuestionState.InReview;
+            if (stored?.ContentHash != question.ContentHash || (isWaiting && state == TeamQuestionState.Published))
+            {
+                WriteRow(work, key, question, state, isNew: stored is null);
+                TeamQuestionEvents.AddUnsaved(work, key, question.ContentHash, TeamQuestionStep.Written, comment);
+            }
+        }
+
+        await work.Db.SaveChangesAsync();
+        if (state == TeamQuestionState.Published)
+        {
+            await revisions.Save(work, known.Keys.Select(key => byKey[key].Single()));
+        }
+
+        return TeamOutcome.Succeeded;
+    }
+
+    /// <summary>Calls <see cref="QuestionRevisions.Save"/> for the texts of rows that were just published.</summary>
+    internal Task ReviseSnapshots(TeamContext work, IEnumerable<OwnQuestionRow> rows) =>
+        revisions.Save(work, rows.Select(own.ToQuestion).OfType<Question>());
+
+    /// <summary>Returns the team's questions that new versions of its sets can use.</summary>
+    internal async Task<List<Question>> ListPublished(TeamContext work, CancellationToken cancel)
+    {
+        var rows = await QueryRows(work)
+            .Where(row => row.State == TeamQuestionState.Published && row.IncompleteSource == null)
+            .OrderBy(row => row.Id)
+            .ToListAsync(cancel);
+        return [.. rows.Select(own.ToQuestion).OfType<Question>()];
+    }
+
+    /// <summary>Returns the current text of one of the team's questions, unless it's retired.</summary>
+    internal async Task<Question?> FindQuestion(TeamContext work, string id, CancellationToken cancel)
+    {
+        var key = OwnQuestions.ParseKey(id);
+        var found = await QueryRows(work)
+            .SingleOrDefaultAsync(row => row.Id == key && row.State != TeamQuestionState.Retired, cancel);
+        return found is null ? null : own.ToQuestion(found);
+    }
+
+    /// <summary>Queries the team's questions. A viewer who is restricted to some assessments gets none.</summary>
+    internal static IQueryable<OwnQuestionRow> QueryRows(TeamContext work) => work.Db.OwnQuestions.Where(
+        row => work.VisibleAssessments == null && row.OwnerId == work.TeamId
+            && row.OwnerKind == OwnerKind.Organization);
+
+    internal static Task<bool> RequiresApproval(TeamContext work) =>
+        work.Db.Teams.AnyAsync(row => row.Id == work.TeamId && !row.SkipsQuestionApproval);
+
+    internal async Task<TeamOutcome> SaveAndAudit(TeamContext work, Question question)
+    {
+        if (OwnQuestions.ParseKey(question.Id) is not { } key)
+        {
+            return TeamOutcome.InvalidQuestionId;
+        }
+
+        var published = QueryRows(work).Where(
+            row =>
+                row.Id == key && row.ContentHash == question.ContentHash && row.State == TeamQuestionState.Published);
+        var wasPublished = await published.AnyAsync();
+        var outcome = await Save(work, [question]);
+        if (!wasPublished && await published.AnyAsync())
+        {
+            await work.WriteAuditEntry(TeamAction.PublishedItem, key, question.Title);
+        }
+
+        return outcome;
+    }
+
+    private static async Task<TeamOutcome?> FindRefusal(TeamContext work, List<Guid> keys, List<Guid> added)
+    {
+        // An ID that belongs to another owner must look like any other missing question.
+        if (added.Count > 0 && await work.Db.OwnQuestions.AnyAsync(row => added.Contains(row.Id)))
+        {
+            return TeamOutcome.NotFound;
+        }
+
+        if (added.Count > 0 && await QueryRows(work).CountAsync() + added.Count > OwnQuestions.MaxQuestions)
+        {
+            return TeamOutcome.TooManyQuestions;
+        }
+
+        var isIncomplete = await QueryRows(work).AnyAsync(row => keys.Contains(row.Id) && row.IncompleteSource != null);
+        return isIncomplete ? TeamOutcome.QuestionIncomplete : null;
+    }
+
+    private static async Task<TeamResult<TeamQuestionState>> GetNextState(
+        TeamContext work, OwnQuestionRow row, TeamQuestionState state, TeamQuestionStep step)
+    {
+        var requiresApproval = await RequiresApproval(work);
+        if (requiresApproval && step == TeamQuestionStep.Published && await IsAuthor(work, row))
+        {
+            return TeamOutcome.SelfApproval;
+        }
+
+        var next = requiresApproval
+            ? TeamQuestionWorkflow.GetNextState(state, step, work.Role)
+            : TeamQuestionWorkflow.GetNextStateWithoutApproval(state, step, work.Role);
+        return next is null ? TeamOutcome.StepNotAllowed : next.Value;
+    }
+
+    private static Task<bool> IsAuthor(TeamContext work, OwnQuestionRow row) => work.Db.TeamQuestionEvents.AnyAsync(
+        eventRow => eventRow.QuestionId == row.Id
+            && eventRow.ContentHash == row.ContentHash
+            && eventRow.Step == TeamQuestionStep.Written
+            && eventRow.By == work.User);
+
+    private static void WriteRow(TeamContext work, Guid key, Question question, TeamQuestionState state, bool isNew)
+    {
+        var row = new OwnQuestionRow
+        {
+            Id = key,
+            OwnerKind = OwnerKind.Organization,
+            OwnerId = work.TeamId,
+            Source = question.Source,
+            ContentHash = question.ContentHash,
+            ChangedAt = work.Now,
+            State = state,
+        };
+        work.Db.Entry(row).State = isNew ? EntityState.Added : EntityState.Modified;
+    }
+
+    private async Task<TeamOutcome> SaveStep(
+        TeamContext work, OwnQuestionRow item, TeamQuestionStep step, TeamQuestionState next, string comment)
+    {
+        if (step == TeamQuestionStep.SentToReview && own.ToQuestion(item) is { } question)
+        {
+            await QuestionSnapshots.Save(work.Db, question);
+        }
+
+        // If another member applied a step concurrently, theirs wins.
+        var updated = await QueryRows(work)
+            .Where(row => row.Id == item.Id && row.ContentHash == item.ContentHash && row.State == item.State)
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.State, next));
+        if (updated == 0)
+        {
+            return TeamOutcome.EditConflict;
+        }
+
+        await TeamQuestionEvents.Add(work, item.Id, item.ContentHash, step, comment);
+        if (step == TeamQuestionStep.Published)
+        {
+            await ReviseSnapshots(work, [item]);
+        }
+
+        if (step is TeamQuestionStep.Published or TeamQuestionStep.Retired)
+        {
+            var action = step == TeamQuestionStep.Published ? TeamAction.PublishedItem : TeamAction.RetiredItem;
+            await work.WriteAuditEntry(action, item.Id, ToTeamQuestion(item)?.Question.Title ?? "");
+        }
+
+        return TeamOutcome.Succeeded;
+    }
+
+    private TeamQuestion? ToTeamQuestion(OwnQuestionRow row)
+    {
+        var question = own.ToQuestion(row);
+        if (question is null || row.State is null)
+        {
+            return null;
+        }
+
+        return new TeamQuestion(question, row.State.Value, row.ChangedAt) { IncompleteSource = row.IncompleteSource };
+    }
+}

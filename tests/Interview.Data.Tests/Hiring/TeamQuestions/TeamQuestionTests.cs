@@ -1,0 +1,164 @@
+using Interview.Data.Hiring;
+using Interview.Data.Hiring.TeamQuestions;
+using Interview.Data.Sessions;
+using Interview.Data.Tests.Databases;
+using Interview.Questions;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Data.Tests.Hiring.TeamQuestions;
+
+public abstract class TeamQuestionTests(Database database)
+{
+    private TeamQuestionStore QuestionStore => database.TeamQuestions;
+
+    [Fact]
+    public async Task A_new_team_can_use_a_question_as_soon_as_it_is_saved()
+    {
+        var owner = await TestTeam.Account(database);
+        var team = (await database.TeamStore.Create(owner, "Payments", Learner.Cancel)).Value;
+        var id = database.Own.NewIds().First();
+
+        await QuestionStore.Save(owner, team, database.Own.Parse(id, $"{id}: Why?").Question!, Learner.Cancel);
+
+        Assert.Equal(TeamQuestionState.Published, (await QuestionStore.Find(owner, team, id, Learner.Cancel))!.State);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task One_switch_sets_approval_for_questions_and_sets(bool isOn)
+    {
+        var team = await TestTeam.Create(database);
+
+        await database.TeamStore.RequireApproval(team.Owner, team.Id, isOn, Learner.Cancel);
+
+        var found = (await database.TeamStore.Find(team.Owner, team.Id, Learner.Cancel))!;
+        Assert.Equal((isOn, isOn), (found.ReviewsQuestions, found.ReviewsSets));
+    }
+
+    [Fact]
+    public async Task Authors_publish_waiting_questions_only_after_approval_is_turned_off()
+    {
+        var team = await TestTeam.Create(database);
+        var first = await Written(team);
+        await Take(team, team.Curator, await Written(team), TeamQuestionStep.SentToReview);
+        await Written(team);
+        Assert.Equal(
+            TeamOutcome.ApprovalRequired,
+            (await QuestionStore.PublishWaiting(team.Curator, team.Id, Learner.Cancel)).Outcome);
+
+        await database.TeamStore.RequireApproval(team.Owner, team.Id, isWanted: false, Learner.Cancel);
+
+        Assert.Equal(TeamOutcome.StepNotAllowed, await Take(team, team.Reviewer, first, TeamQuestionStep.Published));
+        Assert.Equal(TeamOutcome.Succeeded, await Take(team, team.Curator, first, TeamQuestionStep.Published));
+        Assert.Equal(2, (await QuestionStore.PublishWaiting(team.Curator, team.Id, Learner.Cancel)).Value);
+        var teamQuestions = (await QuestionStore.ListForTeam(team.Owner, team.Id, Learner.Cancel))!;
+        Assert.All(teamQuestions, teamQuestion => Assert.Equal(TeamQuestionState.Published, teamQuestion.State));
+    }
+
+    [Fact]
+    public async Task A_second_person_publishes_what_somebody_wrote()
+    {
+        var team = await TestTeam.Create(database);
+        var question = await Written(team);
+
+        Assert.Equal(TeamOutcome.Succeeded, await Take(team, team.Curator, question, TeamQuestionStep.SentToReview));
+        Assert.Equal(TeamOutcome.SelfApproval, await Take(team, team.Curator, question, TeamQuestionStep.Published));
+        Assert.Equal(TeamOutcome.NotFound, await Take(team, team.Viewer, question, TeamQuestionStep.Published));
+        Assert.Equal(TeamOutcome.Succeeded, await Take(team, team.Reviewer, question, TeamQuestionStep.Published));
+
+        var teamQuestion = (await QuestionStore.Find(team.Viewer, team.Id, question.Id, Learner.Cancel))!;
+        Assert.Equal(TeamQuestionState.Published, teamQuestion.State);
+        Assert.Equal(
+            [TeamQuestionStep.Written, TeamQuestionStep.SentToReview, TeamQuestionStep.Published],
+            teamQuestion.Events.Select(other => other.Step).Order());
+    }
+
+    [Fact]
+    public async Task A_new_text_is_a_draft_again_and_the_reviewed_one_can_be_read()
+    {
+        var team = await TestTeam.Create(database);
+        var question = await Written(team);
+        await Take(team, team.Curator, question, TeamQuestionStep.SentToReview);
+        await Take(team, team.Reviewer, question, TeamQuestionStep.Published);
+
+        var changed = database.Own.Parse(question.Id, $"{question.Id}: Another text").Question!;
+        Assert.Equal(TeamOutcome.Succeeded, await QuestionStore.Save(team.Owner, team.Id, changed, Learner.Cancel));
+
+        Assert.Equal(
+            TeamOutcome.EditConflict,
+            await Take(team, team.Reviewer, question, TeamQuestionStep.Commented, "I read the old text."));
+        var teamQuestion = Assert.Single((await QuestionStore.ListForTeam(team.Viewer, team.Id, Learner.Cancel))!);
+        Assert.Equal((changed, TeamQuestionState.Draft), (teamQuestion.Question, teamQuestion.State));
+        var texts = await database.Services.GetRequiredService<TeamQuestionHistories>()
+            .ListTexts(team.Viewer, team.Id, question.Id, Learner.Cancel);
+        Assert.Equal(question.Source, texts![question.ContentHash]);
+    }
+
+    [Fact]
+    public async Task Reviewers_comment_and_send_back()
+    {
+        var team = await TestTeam.Create(database);
+        var question = await Written(team);
+
+        Assert.Equal(
+            TeamOutcome.CommentRequired, await Take(team, team.Reviewer, question, TeamQuestionStep.Commented));
+        Assert.Equal(
+            TeamOutcome.Succeeded,
+            await Take(team, team.Reviewer, question, TeamQuestionStep.Commented, "Can a refund be partial?"));
+        Assert.Equal(TeamOutcome.StepNotAllowed, await Take(team, team.Reviewer, question, TeamQuestionStep.SentBack));
+        await Take(team, team.Curator, question, TeamQuestionStep.SentToReview);
+        Assert.Equal(
+            TeamOutcome.Succeeded, await Take(team, team.Reviewer, question, TeamQuestionStep.SentBack, "Not yet."));
+
+        Assert.Equal(TeamQuestionState.Draft, (await QuestionStore.Find(
+            team.Owner, team.Id, question.Id, Learner.Cancel))!.State);
+    }
+
+    [Fact]
+    public async Task Learners_and_other_teams_do_not_meet_the_questions()
+    {
+        var (team, other) = (await TestTeam.Create(database), await TestTeam.Create(database));
+        var question = await Written(team);
+
+        Assert.Empty(await database.Own.ListForUser(team.Curator, Learner.Cancel));
+        Assert.Null(await database.Own.Find(team.Curator, question.Id, Learner.Cancel));
+        Assert.Null(await QuestionStore.Find(other.Owner, other.Id, question.Id, Learner.Cancel));
+        Assert.Equal(TeamOutcome.NotFound, await QuestionStore.Save(other.Owner, other.Id, question, Learner.Cancel));
+    }
+
+    [Fact]
+    public async Task A_member_who_tried_a_question_and_deletes_their_account_leaves_its_text_to_the_team()
+    {
+        var team = await TestTeam.Create(database);
+        var question = await Written(team);
+        await Take(team, team.Curator, question, TeamQuestionStep.SentToReview);
+        var quiz = new Quiz(
+            "set", "Senior", new RichText("", ""), TimeSpan.FromMinutes(5), [new QuizSection("1", "Core", [question])]);
+        await database.Sessions.Start(team.Reviewer, quiz, QuizMode.Exam, asksConfidence: false, Learner.Cancel);
+
+        await database.Data.Delete(team.Reviewer, Learner.Cancel);
+
+        var texts = await database.Services.GetRequiredService<TeamQuestionHistories>()
+            .ListTexts(team.Viewer, team.Id, question.Id, Learner.Cancel);
+        Assert.Equal(question.Source, texts![question.ContentHash]);
+    }
+
+    private async Task<Question> Written(TestTeam team)
+    {
+        var id = database.Own.NewIds().First();
+        var question = database.Own.Parse(id, $"{id}: What does a refund do?").Question!;
+        Assert.Equal(TeamOutcome.Succeeded, await QuestionStore.Save(team.Curator, team.Id, question, Learner.Cancel));
+        return question;
+    }
+
+    private Task<TeamOutcome> Take(
+        TestTeam team, Guid member, Question question, TeamQuestionStep step, string comment = "") =>
+        QuestionStore.ApplyStep(member, team.Id, question.Id, question.ContentHash, step, comment, Learner.Cancel);
+}
+
+public sealed class TeamQuestionsOnSqlite(SqliteDatabase database)
+    : TeamQuestionTests(database), IClassFixture<SqliteDatabase>;
+
+public sealed class TeamQuestionsOnPostgreSql(PostgreSqlDatabase database)
+    : TeamQuestionTests(database), IClassFixture<PostgreSqlDatabase>;
