@@ -17,7 +17,7 @@ internal static class ExportCommand
             HelpName = "FILE",
             Required = true,
         };
-        var topic = new Option<string?>("--topic") { Description = "Only this topic or module.", HelpName = "SLUG" };
+        var topic = new Option<string?>("--topic") { Description = "Only this topic or subject.", HelpName = "SLUG" };
         var quiz = new Option<string?>("--quiz") { Description = "Only questions in this quiz.", HelpName = "SLUG" };
         var command = options.CreateCommand("export", "Writes questions for another program.", (bank, arguments) =>
         {

@@ -29,7 +29,7 @@ internal sealed class ImportCommand
 
     private readonly Option<string> _to = new("--to")
     {
-        Description = "The module folder to import into, such as content/questions/replication.",
+        Description = "The folder of the subject to import into, such as content/questions/replication.",
         HelpName = "DIR",
         Required = true,
     };

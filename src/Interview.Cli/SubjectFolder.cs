@@ -39,7 +39,7 @@ internal sealed class SubjectFolder(string path)
         if (Path.GetFileName(Path.GetDirectoryName(_path)) != "questions")
         {
             throw new IOException(
-                $"\"{_path}\" isn't a module folder. Specify one such as content/questions/replication.");
+                $"\"{_path}\" isn't a subject's folder. Specify one such as content/questions/replication.");
         }
 
         if (!mayReplace && files.FirstOrDefault(file => File.Exists(GetTarget(GetName(file)))) is { } existing)

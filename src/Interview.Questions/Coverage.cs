@@ -40,7 +40,7 @@ public sealed record SubjectCoverage(Subject Subject, ImmutableArray<TopicCovera
         .. Questions.Select(question => question.Kind).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal),
     ];
 
-    /// <summary>Descriptions of missing coverage: first the module's, then its topics'.</summary>
+    /// <summary>Descriptions of missing coverage: first the subject's, then its topics'.</summary>
     public ImmutableArray<string> Gaps
     {
         get

@@ -1,6 +1,6 @@
 namespace Interview.Questions;
 
-/// <summary>Reads question IDs: <c>module/name</c>, or <c>reserved/pool/name</c> for a reserved question.</summary>
+/// <summary>Reads question IDs: <c>subject/name</c>, or <c>reserved/pool/name</c> for a reserved question.</summary>
 public static class QuestionIds
 {
     internal const string ReservedFolder = "reserved";

@@ -1,7 +1,7 @@
 namespace Interview.Questions;
 
 /// <summary>A topic of <c>topics.yaml</c>.</summary>
-/// <param name="Slug">Module and topic, such as <c>replication/quorum</c>.</param>
+/// <param name="Slug">Subject and topic, such as <c>replication/quorum</c>.</param>
 /// <param name="Title">The name that a learner sees.</param>
 /// <param name="Subject">The subject that it belongs to.</param>
 public sealed record Topic(string Slug, string Title, Subject Subject);

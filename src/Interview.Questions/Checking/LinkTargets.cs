@@ -75,14 +75,14 @@ internal sealed record LinkTargets(
 
     private void CheckGuide(LinkUse link, string guide, FaultList faults)
     {
-        // A link can name a topic as module/topic or as subject#topic.
+        // A link can name a topic as subject/topic or as subject#topic.
         var isTopic = Topics.Contains(guide.Replace('#', '/'));
         if (!isTopic && !IsSubject(guide))
         {
             faults.Add(
                 link.Line,
                 $"The link \"{link.Address}\" is broken.",
-                "Write /guides/module, or /guides/module/topic with a topic of topics.yaml.");
+                "Write /guides/subject, or /guides/subject/topic with a topic of topics.yaml.");
         }
     }
 

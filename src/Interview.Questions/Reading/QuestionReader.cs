@@ -66,7 +66,7 @@ public static class QuestionReader
         var id = FindText(markdown, "id");
         if (id is null)
         {
-            file.Faults.Add(markdown.FrontMatter.Line, "The key \"id\" is missing.", "Add id: module/name.");
+            file.Faults.Add(markdown.FrontMatter.Line, "The key \"id\" is missing.", "Add id: subject/name.");
             return ReadQuestion.Nothing(id: "", file);
         }
 
@@ -252,7 +252,7 @@ public static class QuestionReader
         {
             faults.Add(
                 line,
-                $"The path \"{id}\" is not module/name in lower-case letters, digits and hyphens.",
+                $"The path \"{id}\" is not subject/name in lower-case letters, digits and hyphens.",
                 "Move or rename the file.");
         }
     }

@@ -41,7 +41,7 @@ internal static class Address
         return isInImageFolder && !address.Contains("..", StringComparison.Ordinal);
     }
 
-    /// <summary>Converts <c>/guides/module#topic</c> to its page's URL, or returns null for any other URL.</summary>
+    /// <summary>Converts <c>/guides/subject#topic</c> to its page's URL, or returns null for any other URL.</summary>
     public static string? PageOfGuide(string address)
     {
         if (address.Split('#') is not [var path, var topic] || topic.Length == 0)

@@ -156,7 +156,7 @@ internal sealed class MarkdownSanitizer(int topHeading)
     private static TextFault RefusedImage(int line, string? address) => new(
         line + 1,
         $"The image \"{address}\" isn't hosted on this site.",
-        "Put the file beside the question, and write /pictures/, its module, a slash, and its name.");
+        "Put the file beside the question, and write /pictures/, its subject, a slash, and its name.");
 
     private static TextFault RefusedLink(int line, string? address) =>
         new(line + 1, $"The link \"{address}\" is not allowed.", "Use http, https, mailto or a path of this site.");

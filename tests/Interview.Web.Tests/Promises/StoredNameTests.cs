@@ -29,6 +29,8 @@ public sealed class StoredNameTests
     [
         ("correction", typeof(CorrectionEntry)),
         ("email", typeof(Email)),
+        ("feedback", typeof(PartnerFeedback)),
+        ("frozen result", typeof(FrozenResult)),
         ("grade", typeof(RubricGrade)),
         ("interview question", typeof(LiveInterviewItem)),
         ("mock source", typeof(MockSource)),
@@ -44,9 +46,7 @@ public sealed class StoredNameTests
     [
         ("coding attempt", typeof(CodingAttempt)),
         ("critique", typeof(Critique)),
-        ("feedback", typeof(PartnerFeedback)),
         ("frozen report", typeof(FrozenReport)),
-        ("frozen result", typeof(FrozenResult)),
         ("mock result", typeof(MockResult)),
         ("offline answer", typeof(OfflineAnswer)),
         ("solo plan", typeof(SoloPlan)),

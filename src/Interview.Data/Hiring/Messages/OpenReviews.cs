@@ -21,8 +21,9 @@ public sealed class OpenReviews(TeamAuthorizer authorizer, OwnQuestions own)
                 .OrderBy(row => row.Id).ToListAsync(cancel);
             var items = await db.OwnQuestions
                 .Where(row => row.OwnerId == teamId && row.OwnerKind == OwnerKind.Organization)
-                .Where(row => row.State == TeamQuestionState.InReview || (row.State == TeamQuestionState.Draft && db.TeamQuestionEvents.Any(
-                    eventRow => eventRow.QuestionId == row.Id && eventRow.Step == TeamQuestionStep.SentBack)))
+                .Where(row => row.State == TeamQuestionState.InReview
+                    || (row.State == TeamQuestionState.Draft && db.TeamQuestionEvents.Any(
+                        eventRow => eventRow.QuestionId == row.Id && eventRow.Step == TeamQuestionStep.SentBack)))
                 .OrderBy(row => row.Id).ToListAsync(cancel);
             var ids = sets.Select(row => row.Id).Concat(items.Select(row => row.Id)).ToList();
             var events = await db.TeamQuestionEvents
