@@ -34,6 +34,9 @@ internal static class KnownMeasurements
     public static ImmutableArray<(string Name, Measurement Measure)> All { get; } =
     [
         .. LoadTests,
+        ("learner", FeatureSpeed.MeasureLearner),
+        ("team", FeatureSpeed.MeasureTeam),
+        ("commands", FeatureSpeed.MeasureCommands),
         ("intake", IntakeLoad.Measure),
         ("scenarios", ScenarioSpeed.Measure),
         ("widgets", WidgetSpeed.Measure),

@@ -9,6 +9,7 @@ internal sealed class PublishedApps : IAsyncDisposable
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("interview-benchmarks-");
     private Task<string>? _interview;
     private Task<string>? _template;
+    private Task<string>? _commands;
 
     /// <summary>The root of the source tree.</summary>
     public static string Root { get; } = FindRoot();
@@ -59,6 +60,10 @@ internal sealed class PublishedApps : IAsyncDisposable
         _template ??= PublishTemplate(cancel);
         return await AppProcess.Start(await _template, core, [], cancel);
     }
+
+    /// <summary>Returns the path of the commands' program.</summary>
+    public Task<string> Commands(CancellationToken cancel) =>
+        _commands ??= Publish(Path.Combine(Root, "src", "Interview.Cli"), "Interview.Cli", cancel);
 
     /// <inheritdoc/>
     public ValueTask DisposeAsync()

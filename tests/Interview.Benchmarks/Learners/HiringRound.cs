@@ -35,6 +35,8 @@ internal sealed class HiringRound(
     private Guid _assessment;
     private int _invited;
 
+    public string TeamUrl => $"/teams/{_team}";
+
     public string RankingUrl => $"/teams/{_team}/assessments/{_assessment}";
 
     public string CandidatesUrl => $"/teams/{_team}/candidates";
@@ -64,6 +66,9 @@ internal sealed class HiringRound(
 
     public async Task<string?> CreateApiKey() =>
         (await GetService<ApiKeys>().Create(_members[0], _team, "Benchmark", ApiScopes.ReadResults, cancel)).Value;
+
+    public async Task<string> GetSetUrl() =>
+        $"{TeamUrl}/sets/{(await GetService<Assessments>().Find(_members[0], _team, _assessment, cancel))!.Set}";
 
     public Task<AssessmentOverview?> LoadOverview() =>
         GetService<AssessmentReports>().GetOverview(_members[0], _team, _assessment, cancel);

@@ -23,6 +23,8 @@ internal sealed class LargeRanking(
     /// <summary>The round in this process, which shares the app's database.</summary>
     public HiringRound Round => round;
 
+    public Visitor Owner => _owner;
+
     public TimeSpan ProcessorTime => _app!.ProcessorTime;
 
     /// <summary>Fills the database. <see cref="Restart"/> starts the app.</summary>
