@@ -18,7 +18,9 @@ public static class Exporting
     {
         var target = ExchangeFormats.Find(format);
         var fitter = new FormatFitter(target.Capabilities);
-        var items = questions.Select(BankItem.FromQuestion)
+
+        // Converting HTML back to Markdown takes most of an export's time.
+        var items = questions.AsParallel().AsOrdered().Select(BankItem.FromQuestion).AsSequential()
             .Select(item => target.Capabilities.IsForThisBank ? item : OptionShuffle.Shuffle(item))
             .Select(item => item with { Pictures = LoadPictures(item, picture) })
             .Select(fitter.Fit)

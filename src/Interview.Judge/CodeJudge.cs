@@ -16,6 +16,11 @@ public static class CodeJudge
     public static Judgment Judge(string code, Exercise exercise, CancellationToken cancel = default) =>
         new JudgeRun(code, exercise, Limits.Standard, cancel).Judge();
 
+    /// <summary>Returns only the verdict, which is quicker for broken code.</summary>
+    /// <exception cref="OperationCanceledException">It was canceled.</exception>
+    public static Verdict FindVerdict(string code, Exercise exercise, CancellationToken cancel = default) =>
+        new JudgeRun(code, exercise, Limits.Standard with { ShortensBrokenRuns = false }, cancel).Judge().Verdict;
+
     /// <summary>Judges a file that has a <c>check()</c> of its own.</summary>
     /// <param name="file">The Python source, which doesn't have to be valid.</param>
     /// <exception cref="OperationCanceledException">It was canceled.</exception>

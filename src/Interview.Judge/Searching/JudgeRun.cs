@@ -61,6 +61,8 @@ internal sealed class JudgeRun(string code, Exercise? exercise, Limits limits, C
     private static string Clean(string text) =>
         text.TrimStart('\uFEFF').Replace("\r\n", "\n", StringComparison.Ordinal).Replace('\r', '\n');
 
+    private static bool IsBroken(List<Move>? moves) => moves is [.., { Next.Failure: not null }];
+
     private Judgment LoadAndSearch()
     {
         try
@@ -164,6 +166,11 @@ internal sealed class JudgeRun(string code, Exercise? exercise, Limits limits, C
     /// <summary>Reductions can add steps that a failure doesn't need, so this searches again without them.</summary>
     private Judgment ReplayShortest(PythonSystem system, List<Move> run)
     {
+        if (!limits.ShortensBrokenRuns && IsBroken(run))
+        {
+            return new Replay(_machine, _sources).Judge(system.Initial, run) with { RunIsShortest = false };
+        }
+
         var restarts = system.Restarts;
         var hasLongDelay = system.LatestSearch!.HasLongDelay;
         var shortest = GetReductions() == Reductions.None ? run : FindShortest(system, run);
@@ -184,7 +191,6 @@ internal sealed class JudgeRun(string code, Exercise? exercise, Limits limits, C
 
     private List<Move>? FindShortest(PythonSystem system, List<Move> run)
     {
-        static bool IsBroken(List<Move>? moves) => moves is [.., { Next.Failure: not null }];
         try
         {
             _machine.Budget.Renew(limits.Work / 2);

@@ -15,6 +15,9 @@ internal sealed record Limits(int States, long Work, long Bytes)
     /// <summary>Whether to merge unobservable accesses into one step. Tests disable it to compare verdicts.</summary>
     public bool MergesSteps { get; init; } = true;
 
+    /// <summary>Whether to search again for a shorter run that breaks the code, which changes no verdict.</summary>
+    public bool ShortensBrokenRuns { get; init; } = true;
+
     /// <summary>The reductions to start with. Tests compare verdicts with and without them.</summary>
     public Reductions Reductions { get; init; } = Reductions.All;
 }

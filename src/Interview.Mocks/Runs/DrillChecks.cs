@@ -12,7 +12,7 @@ namespace Interview.Mocks.Runs;
 public static class DrillChecks
 {
     public static IEnumerable<Fault> FindFaults(QuestionBank bank) =>
-        from mock in bank.Mocks
+        from mock in bank.Mocks.AsParallel().AsOrdered()
         from drill in bank.Scripts.GetScript(mock).Drills
         let path = MockSource.ScriptPath(mock.Slug)
         from fault in CheckPredictions(bank, path, drill).Concat(CheckClaims(bank, path, drill))

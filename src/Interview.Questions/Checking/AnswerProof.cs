@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Interview.Questions.Families;
 using Interview.Questions.Kinds.Code;
@@ -15,14 +16,14 @@ public static class AnswerProof
     /// <summary>Runs every claim of the bank, in the order of the questions.</summary>
     public static ImmutableArray<ProvedClaim> Prove(QuestionBank bank) =>
     [
-        .. bank.QuestionsWithRetired.Concat(bank.ReservedQuestions).SelectMany(ProveClaims),
+        .. bank.QuestionsWithRetired.Concat(bank.ReservedQuestions).AsParallel().AsOrdered().SelectMany(ProveClaims),
     ];
 
     /// <summary>Returns all errors in the bank, including refuted claims, sorted by file and line.</summary>
     public static ImmutableArray<Fault> Lint(QuestionBank bank) => Fault.InOrder(bank.AllFaults
-        .Concat(bank.QuestionsWithRetired.Where(question => question is not CodeQuestion).SelectMany(FindFaults))
-        .Concat(bank.Exercises.AsParallel().SelectMany(FindFaults))
-        .Concat(bank.ReservedQuestions.SelectMany(FindFaults))
+        .Concat(FindFaults(bank.QuestionsWithRetired.Where(question => question is not CodeQuestion)
+            .Concat(bank.Exercises)
+            .Concat(bank.ReservedQuestions)))
         .Concat(bank.RefutedStories)
         .Concat(bank.RefutedSituations)
         .Concat(bank.RefutedMocks)
@@ -39,6 +40,15 @@ public static class AnswerProof
     /// <summary>Runs every claim of one question.</summary>
     public static IEnumerable<ProvedClaim> ProveClaims(Question question) =>
         question.Family is { } family ? ProveFamily(family) : ProveQuestion(question);
+
+    /// <summary>Hands out one question at a time, because an exercise takes far longer than the others.</summary>
+    private static List<Fault> FindFaults(IEnumerable<Question> questions) =>
+    [
+        .. Partitioner.Create(questions, EnumerablePartitionerOptions.NoBuffering)
+            .AsParallel()
+            .AsOrdered()
+            .SelectMany(FindFaults),
+    ];
 
     // A claim that cannot be run is already among the faults of the bank.
     private static IEnumerable<Fault> FindFaults(Question question)

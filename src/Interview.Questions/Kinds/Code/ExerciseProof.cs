@@ -26,13 +26,20 @@ internal static partial class ExerciseProof
             faults.AddRange(CheckSolution(exercise, solution, judgment));
         }
 
-        foreach (var mistake in exercise.Mistakes)
+        // Only a fault needs the judge's whole explanation.
+        foreach (var mistake in exercise.Mistakes.Where(mistake => FindVerdict(mistake.Code) != mistake.Verdict))
         {
             faults.AddRange(CheckMistake(exercise, mistake, exercise.Judge(mistake.Code, cancel)));
         }
 
-        faults.AddRange(CheckStarter(exercise, exercise.Judge(exercise.Start, cancel)));
+        if (FindVerdict(exercise.Start) is Verdict.Holds or Verdict.Refused)
+        {
+            faults.AddRange(CheckStarter(exercise, exercise.Judge(exercise.Start, cancel)));
+        }
+
         return faults;
+
+        Verdict FindVerdict(string code) => CodeJudge.FindVerdict(code, exercise.Exercise, cancel);
     }
 
     private static IEnumerable<Fault> CheckSolution(CodeQuestion exercise, CodeSolution solution, Judgment judgment)
