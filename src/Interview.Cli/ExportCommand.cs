@@ -59,7 +59,7 @@ internal static class ExportCommand
 
     private static byte[]? ReadPicture(string[] folders, string address)
     {
-        var path = folders.Select(folder => PictureFile.PathOf(folder, address)).LastOrDefault(File.Exists);
+        var path = folders.Select(folder => PictureFile.GetPath(folder, address)).LastOrDefault(File.Exists);
         return path is null ? null : File.ReadAllBytes(path);
     }
 

@@ -38,7 +38,7 @@ internal sealed class HistoryCommand
     private readonly Option<long> _states = new("--states")
     {
         Description = "How many states to search before giving up.",
-        DefaultValueFactory = _ => Consistency.UsualMostStates,
+        DefaultValueFactory = _ => Consistency.DefaultMaxStates,
         HelpName = "NUMBER",
     };
 

@@ -50,7 +50,7 @@ internal static class SavedTable
         {
             foreach (var separator in Separators)
             {
-                var names = line.Split(separator).Select(CsvDialect.NameOf).ToList();
+                var names = line.Split(separator).Select(CsvDialect.GetName).ToList();
                 if (columns.All(names.Contains))
                 {
                     return (index + 1, separator, names);

@@ -118,7 +118,7 @@ public static class DataServices
         .AddSingleton<CodeAttempts>()
         .AddSingleton<SessionCode>()
         .AddSingleton<ExerciseProofs>()
-        .AddSingleton<CodingMocks>();
+        .AddSingleton<TimedExercises>();
 
     private static void AddLearners(IServiceCollection services) => services
         .AddSingleton<VisitorAccounts>()

@@ -63,7 +63,7 @@ public static partial class FormatDetector
 
     private static bool IsHeader(string line, char separator)
     {
-        var names = line.Split(separator, TableLimits.MaxColumns).Select(CsvDialect.NameOf);
+        var names = line.Split(separator, TableLimits.MaxColumns).Select(CsvDialect.GetName);
         return ColumnNames.IsHeader(new TableRow(1, [.. names]));
     }
 

@@ -7,7 +7,7 @@ namespace Interview.Judge;
 public static class CodeJudge
 {
     /// <summary>The maximum length of code. Despite the name, it counts characters, as the editor does.</summary>
-    public const int MostBytes = 20 * 1024;
+    public const int MaxBytes = 20 * 1024;
 
     /// <summary>Judges code against an exercise's check.</summary>
     /// <param name="code">The Python source, which doesn't have to be valid.</param>

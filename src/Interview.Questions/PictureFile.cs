@@ -25,18 +25,18 @@ public static class PictureFile
     /// <summary>Returns the URL of an image stored with a subject's questions.</summary>
     /// <param name="subject">The subject, such as <c>replication</c>.</param>
     /// <param name="name">The name of the file, such as <c>ring.png</c>.</param>
-    public static string AddressOf(string subject, string name) => $"{QuestionPicturePrefix}{subject}/{name}";
+    public static string GetAddress(string subject, string name) => $"{QuestionPicturePrefix}{subject}/{name}";
 
     /// <summary>Returns the media type for a file's extension, or null if it isn't a supported image.</summary>
     /// <param name="name">The name of a file.</param>
-    public static string? MediaTypeOf(string name) => MediaTypes.GetValueOrDefault(Path.GetExtension(name));
+    public static string? GetMediaType(string name) => MediaTypes.GetValueOrDefault(Path.GetExtension(name));
 
     /// <summary>Returns the file path for an image URL, or null if it isn't a bank image URL.</summary>
     /// <param name="content">The content folder, which is a sibling of <c>wwwroot</c>.</param>
     /// <param name="address">The URL as written in Markdown.</param>
-    public static string? PathOf(string content, string address)
+    public static string? GetPath(string content, string address)
     {
-        if (MediaTypeOf(address) is null || !Address.IsOwnImage(address))
+        if (GetMediaType(address) is null || !Address.IsOwnImage(address))
         {
             return null;
         }

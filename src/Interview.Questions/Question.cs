@@ -132,7 +132,7 @@ public abstract record Question
 
     /// <summary>The maximum number of attempts. It's lower if wrong answers give away the correct one.</summary>
     /// <remarks>The app allows more than one only where a wrong answer is a fix that runs.</remarks>
-    public virtual int MostTries => 3;
+    public virtual int MaxTries => 3;
 
     /// <summary>The right answer as text with the format of <see cref="Describe"/>.</summary>
     public abstract RichText RightAnswer { get; }

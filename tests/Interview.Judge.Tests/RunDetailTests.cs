@@ -52,7 +52,7 @@ public sealed class RunDetailTests
     [Fact]
     public void A_mistake_that_fails_in_a_different_call_is_not_named() => Assert.Null(
         Bank.Exercises["lock-release"]
-            .MistakeOf(Judge("lock-release", SharedToken), TestContext.Current.CancellationToken));
+            .GetMistake(Judge("lock-release", SharedToken), TestContext.Current.CancellationToken));
 
     [Fact]
     [Trait("Category", "Slow")]
@@ -65,7 +65,7 @@ public sealed class RunDetailTests
         var judgment = Judge("transfer", code);
 
         Assert.Equal(Verdict.Stuck, judgment.Verdict);
-        Assert.Null(exercise.MistakeOf(judgment, TestContext.Current.CancellationToken));
+        Assert.Null(exercise.GetMistake(judgment, TestContext.Current.CancellationToken));
     }
 
     [Fact]
@@ -103,7 +103,7 @@ public sealed class RunDetailTests
         Assert.Contains(details, step => step.Did.StartsWith("Deletes `self.logs['", StringComparison.Ordinal));
         Assert.Contains(judgment.Run, step => step.Did.EndsWith("')` returns `True`", StringComparison.Ordinal));
         Assert.Single(judgment.Run, step => step.Told.Contains(" enters `", StringComparison.Ordinal));
-        Assert.Null(exercise.MistakeOf(judgment, TestContext.Current.CancellationToken));
+        Assert.Null(exercise.GetMistake(judgment, TestContext.Current.CancellationToken));
     }
 
     [Fact]

@@ -36,7 +36,7 @@ public sealed class StyleTests
             .Single(each => each.Title.Contains(solution, StringComparison.Ordinal)).Code;
 
         var cancel = TestContext.Current.CancellationToken;
-        var named = exercise.MistakeOf(exercise.Judge(code, cancel), cancel);
+        var named = exercise.GetMistake(exercise.Judge(code, cancel), cancel);
 
         Assert.Equal(mistake, named?.Title[..(mistake?.Length ?? named.Title.Length)]);
     }

@@ -50,7 +50,7 @@ public sealed class DiagramLayoutTests
     /// <summary>Arrows may cross each other. Nothing else may touch.</summary>
     private static IEnumerable<string> Faults(DiagramLayout layout)
     {
-        var arrows = layout.Arrows.Select(arrow => (Name: NameOf(arrow), arrow.Arrow, arrow.Line, arrow.Label));
+        var arrows = layout.Arrows.Select(arrow => (Name: GetName(arrow), arrow.Arrow, arrow.Line, arrow.Label));
         var areas = layout.Parts.Select(part => (part.Part.Name, Area: Rectangle.Inflate(part.Box, -1, -1)))
             .Concat(arrows.Where(arrow => !arrow.Label.IsEmpty).Select(arrow => (arrow.Name, Area: arrow.Label)));
         var legs = arrows.SelectMany(
@@ -74,7 +74,7 @@ public sealed class DiagramLayoutTests
                select $"{part.Part.Name} is wider than its box",
         ];
 
-        string NameOf(PlacedArrow arrow) =>
+        string GetName(PlacedArrow arrow) =>
             $"{layout.Parts[arrow.Arrow.From].Part.Name} -> {layout.Parts[arrow.Arrow.To].Part.Name}";
     }
 }

@@ -34,7 +34,8 @@ public sealed partial class LibraryTests(EmptyMachine machine)
     [InlineData("src/Interview.Simulation/README.md")]
     public async Task A_program_with_the_files_of_a_page_prints_what_the_page_says(params string[] pages)
     {
-        var text = string.Concat(await Task.WhenAll(pages.Select(page => File.ReadAllTextAsync(PathOf(page), Cancel))));
+        var text = string.Concat(
+            await Task.WhenAll(pages.Select(page => File.ReadAllTextAsync(GetPath(page), Cancel))));
         var folder = Directory.CreateDirectory(
             Path.Combine(machine.WorkFolder, Path.GetFileNameWithoutExtension(pages[0]))).FullName;
         await File.WriteAllTextAsync(Path.Combine(folder, "Examples.csproj"), Project, Cancel);
@@ -69,7 +70,7 @@ public sealed partial class LibraryTests(EmptyMachine machine)
             File.GetLastWriteTimeUtc(package).AddMinutes(1));
     }
 
-    private static string PathOf(string page, [CallerFilePath] string thisFile = "") =>
+    private static string GetPath(string page, [CallerFilePath] string thisFile = "") =>
         Path.GetFullPath($"../../../{page}", thisFile);
 
     [GeneratedRegex(@"^`(?<name>[^`\n]+)`\n\n```\w+\n(?<text>.*?)^```$", Lines, Timeout.Infinite)]

@@ -74,7 +74,7 @@ internal sealed class JudgeCommand(Defaults defaults)
             }
             else
             {
-                text.Write(judgment, exercise?.MistakeOf(judgment));
+                text.Write(judgment, exercise?.GetMistake(judgment));
             }
 
             return GetExitCode(judgment.Verdict);

@@ -114,7 +114,7 @@ public sealed class CodeAttempts(
             Seed = 0,
             Try = GetTryNumber(last, now),
             Response = response,
-            Score = CodeQuestion.ScoreOf(verdict)!.Value,
+            Score = CodeQuestion.GetScore(verdict)!.Value,
             Confidence = null,
             At = now,
             Hints = 0,

@@ -87,7 +87,7 @@ public sealed partial class SessionCode(
             await AttemptLog.Add(db, row with
             {
                 Response = passingCode ?? row.Response,
-                Score = CodeQuestion.ScoreOf(countedVerdict) ?? 0,
+                Score = CodeQuestion.GetScore(countedVerdict) ?? 0,
                 Verdict = countedVerdict.Word(),
             });
         }

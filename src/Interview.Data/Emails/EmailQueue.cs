@@ -63,7 +63,7 @@ public sealed class EmailQueue(
         {
             // If two senders race, only one updates the row.
             var taken = await transactions.Run(
-                work => work.Emails.Where(row => row.Id == next.Id && row.Tries == next.Tries)
+                context => context.Emails.Where(row => row.Id == next.Id && row.Tries == next.Tries)
                     .ExecuteUpdateAsync(rows => rows
                         .SetProperty(row => row.DueAt, now + Lease)
                         .SetProperty(row => row.Tries, next.Tries + 1)),

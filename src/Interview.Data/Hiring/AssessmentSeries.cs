@@ -21,27 +21,28 @@ internal static class AssessmentSeries
     }
 
     /// <summary>Queries the assessment that takes this one's invitations, which is usually itself.</summary>
-    public static IQueryable<AssessmentRow> QueryCurrentAssessment(this TeamContext work, Guid assessment)
+    public static IQueryable<AssessmentRow> QueryCurrentAssessment(this TeamContext context, Guid assessment)
     {
-        var current = work.QueryAssessment(assessment).Select(row => row.ReplacedBy ?? row.Id);
-        return work.QueryAssessments().Where(row => current.Contains(row.Id));
+        var current = context.QueryAssessment(assessment).Select(row => row.ReplacedBy ?? row.Id);
+        return context.QueryAssessments().Where(row => current.Contains(row.Id));
     }
 
     /// <summary>Queries a set's tests that take invitations, newest first.</summary>
-    public static IQueryable<AssessmentRow> QueryOpenTests(this TeamContext work, Guid set) => work.QueryAssessments()
-        .Where(row => row.SetId == set && row.ReplacedBy == null && row.Terms.ClosesAt > work.Now)
+    public static IQueryable<AssessmentRow> QueryOpenTests(this TeamContext context, Guid set) =>
+        context.QueryAssessments()
+        .Where(row => row.SetId == set && row.ReplacedBy == null && row.Terms.ClosesAt > context.Now)
         .OrderByDescending(row => row.Id);
 
     /// <summary>Locks the team, and returns the assessment that a new invitation to this one belongs to.</summary>
-    public static async Task<TeamResult<Guid>> FindInvitationTarget(this TeamContext work, Guid assessment)
+    public static async Task<TeamResult<Guid>> FindInvitationTarget(this TeamContext context, Guid assessment)
     {
-        await work.Lock();
-        if (await work.QueryCurrentAssessment(assessment).SingleOrDefaultAsync() is not { } current)
+        await context.Lock();
+        if (await context.QueryCurrentAssessment(assessment).SingleOrDefaultAsync() is not { } current)
         {
             return TeamOutcome.NotFound;
         }
 
-        return await work.Db.IsSetArchived(current.SetId) ? TeamOutcome.SetArchived : current.Id;
+        return await context.Db.IsSetArchived(current.SetId) ? TeamOutcome.SetArchived : current.Id;
     }
 
     public static Task<bool> IsSetArchived(this InterviewDb db, Guid set) =>

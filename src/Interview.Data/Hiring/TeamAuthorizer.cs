@@ -18,13 +18,13 @@ public sealed class TeamAuthorizer(
         Guid user, Guid teamId, TeamRight right, Func<TeamContext, Task<T>> read, CancellationToken cancel)
     {
         await using var db = await contexts.CreateDbContextAsync(cancel);
-        var work = await Authorize(db, user, teamId, right, cancel);
-        if (work is null)
+        var context = await Authorize(db, user, teamId, right, cancel);
+        if (context is null)
         {
             return default;
         }
 
-        return await read(work);
+        return await read(context);
     }
 
     /// <summary>Runs a transaction if the user has the given right; otherwise, returns the default value.</summary>
@@ -32,13 +32,13 @@ public sealed class TeamAuthorizer(
         Guid user, Guid teamId, TeamRight right, Func<TeamContext, Task<T>> write, CancellationToken cancel) =>
         transactions.Run<T?>(async db =>
         {
-            var work = await Authorize(db, user, teamId, right, CancellationToken.None);
-            if (work is null)
+            var context = await Authorize(db, user, teamId, right, CancellationToken.None);
+            if (context is null)
             {
                 return default;
             }
 
-            return await write(work);
+            return await write(context);
         }, cancel);
 
     /// <summary>Returns a refusal that was found before authorization, but only to a user who has the right.</summary>

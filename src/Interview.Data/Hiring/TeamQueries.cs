@@ -8,61 +8,61 @@ namespace Interview.Data.Hiring;
 internal static class TeamQueries
 {
     /// <summary>Queries the timed assessments that the member can see.</summary>
-    public static IQueryable<AssessmentRow> QueryAssessments(this TeamContext work) =>
-        work.QueryAllAssessments().Where(row => !row.IsInterviewOnly);
+    public static IQueryable<AssessmentRow> QueryAssessments(this TeamContext context) =>
+        context.QueryAllAssessments().Where(row => !row.IsInterviewOnly);
 
     /// <summary>Queries the assessments that the member can see, including interview-only ones.</summary>
-    public static IQueryable<AssessmentRow> QueryAllAssessments(this TeamContext work)
+    public static IQueryable<AssessmentRow> QueryAllAssessments(this TeamContext context)
     {
-        var teamId = work.TeamId;
-        var own = work.Db.Assessments.Where(row => row.TeamId == teamId);
-        return work.VisibleAssessments is { } visible ? own.Where(row => visible.Contains(row.Id)) : own;
+        var teamId = context.TeamId;
+        var own = context.Db.Assessments.Where(row => row.TeamId == teamId);
+        return context.VisibleAssessments is { } visible ? own.Where(row => visible.Contains(row.Id)) : own;
     }
 
     /// <summary>Queries one assessment.</summary>
-    public static IQueryable<AssessmentRow> QueryAssessment(this TeamContext work, Guid id) =>
-        work.QueryAssessments().Where(row => row.Id == id);
+    public static IQueryable<AssessmentRow> QueryAssessment(this TeamContext context, Guid id) =>
+        context.QueryAssessments().Where(row => row.Id == id);
 
     /// <summary>Queries the question sets. Viewers who are restricted to specific assessments see none.</summary>
-    public static IQueryable<QuestionSetRow> QuerySets(this TeamContext work)
+    public static IQueryable<QuestionSetRow> QuerySets(this TeamContext context)
     {
-        var teamId = work.TeamId;
-        var seesAll = work.VisibleAssessments is null;
-        return work.Db.QuestionSets.Where(row => seesAll && row.TeamId == teamId);
+        var teamId = context.TeamId;
+        var seesAll = context.VisibleAssessments is null;
+        return context.Db.QuestionSets.Where(row => seesAll && row.TeamId == teamId);
     }
 
     /// <summary>Queries one candidate.</summary>
-    public static IQueryable<CandidateRow> QueryCandidate(this TeamContext work, Guid id)
+    public static IQueryable<CandidateRow> QueryCandidate(this TeamContext context, Guid id)
     {
-        var visibleAssessments = work.QueryAllAssessments();
-        return work.Db.Candidates.Where(
+        var visibleAssessments = context.QueryAllAssessments();
+        return context.Db.Candidates.Where(
             row => row.Id == id && visibleAssessments.Any(assessmentRow => assessmentRow.Id == row.AssessmentId));
     }
 
     /// <summary>Queries all of the team's candidates, including those that the member can't see.</summary>
-    public static IQueryable<CandidateRow> QueryTeamCandidates(this TeamContext work)
+    public static IQueryable<CandidateRow> QueryTeamCandidates(this TeamContext context)
     {
-        var teamId = work.TeamId;
-        var own = work.Db.Assessments.Where(row => row.TeamId == teamId).Select(row => row.Id);
-        return work.Db.Candidates.Where(row => own.Contains(row.AssessmentId));
+        var teamId = context.TeamId;
+        var own = context.Db.Assessments.Where(row => row.TeamId == teamId).Select(row => row.Id);
+        return context.Db.Candidates.Where(row => own.Contains(row.AssessmentId));
     }
 
     /// <summary>Queries the live interviews of the candidates that the member can see, and their own.</summary>
     /// <remarks>Frozen interviews are left out, because they have no set, scorecards, or decision.</remarks>
-    public static IQueryable<LiveInterviewRow> QueryInterviews(this TeamContext work)
+    public static IQueryable<LiveInterviewRow> QueryInterviews(this TeamContext context)
     {
-        var user = work.User;
-        var teamCandidates = work.QueryTeamCandidates();
-        var interviews = work.Db.LiveInterviews
+        var user = context.User;
+        var teamCandidates = context.QueryTeamCandidates();
+        var interviews = context.Db.LiveInterviews
             .Where(row => row.FrozenReport == null && teamCandidates.Any(candidate => candidate.Id == row.CandidateId));
-        if (work.VisibleAssessments is not { } visible)
+        if (context.VisibleAssessments is not { } visible)
         {
             return interviews;
         }
 
         var visibleCandidates = teamCandidates.Where(candidate => visible.Contains(candidate.AssessmentId));
         return interviews.Where(row => visibleCandidates.Any(candidate => candidate.Id == row.CandidateId)
-            || work.Db.PanelMembers.Any(member => member.InterviewId == row.Id && member.MemberId == user));
+            || context.Db.PanelMembers.Any(member => member.InterviewId == row.Id && member.MemberId == user));
     }
 
     /// <summary>Queries the candidate whose link has this secret.</summary>

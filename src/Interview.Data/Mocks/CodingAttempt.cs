@@ -7,7 +7,9 @@ using Interview.Mocks.Sessions;
 
 namespace Interview.Data.Mocks;
 
-/// <summary>A submission in a coding mock. It stores the judge's output, so reports needn't rerun the judge.</summary>
+/// <summary>
+/// A submission in a timed exercise. It stores the judge's output, so reports needn't rerun the judge.
+/// </summary>
 /// <param name="Message">The failure message, or empty if the code passed.</param>
 /// <param name="Line">The line of code that caused the failure, if known.</param>
 /// <param name="Run">The failing execution trace.</param>

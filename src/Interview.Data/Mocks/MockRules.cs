@@ -19,7 +19,7 @@ internal static class MockRules
 
     private const int MaxPositionLength = 10;
 
-    /// <summary>The stage of a coding mock in which the candidate writes the code.</summary>
+    /// <summary>The stage of a timed exercise in which the candidate writes the code.</summary>
     private const int CodingStage = 0;
 
     /// <summary>Starts the remark that the app adds when the candidate runs their drawing.</summary>
@@ -121,7 +121,7 @@ internal static class MockRules
     private static bool IsAllowedDuringSession(MockSession session, NewMockEvent next) => next.Kind switch
     {
         MockEventKind.Judged => session.Stage == CodingStage
-            && session.Events.Count(mockEvent => mockEvent.Kind == MockEventKind.Judged) < CodingMocks.MaxAttempts,
+            && session.Events.Count(mockEvent => mockEvent.Kind == MockEventKind.Judged) < TimedExercises.MaxAttempts,
         MockEventKind.Paused => !session.IsPaused,
         MockEventKind.Resumed => session.IsPaused,
         MockEventKind.Repaired => session.Has(MockEventKind.Answered, MockPlace.Read(next.Text.Split(' ')[0])!),

@@ -21,7 +21,7 @@ internal sealed class TeamQuestionEventRow
     /// <summary>The member's id.</summary>
     public required Guid By { get; init; }
 
-    public required TeamQuestionStep Step { get; init; }
+    public required ReviewStep Step { get; init; }
 
     /// <summary>The hash of the text that the event refers to.</summary>
     public required string ContentHash { get; init; }

@@ -14,12 +14,12 @@ internal static class MatchBooking
     /// <param name="people">The user who was searching, and the partner found for them.</param>
     /// <param name="isWanted">Whether the first user has already accepted.</param>
     public static MatchRow Propose(
-        MatchContext work, MatchOrigin kind, (PartnerUser, PartnerUser) people, TimeSlot slot, bool isWanted)
+        MatchContext context, MatchOrigin kind, (PartnerUser, PartnerUser) people, TimeSlot slot, bool isWanted)
     {
         var (first, other) = people;
         var match = new MatchRow
         {
-            Id = Guid.CreateVersion7(work.Now),
+            Id = Guid.CreateVersion7(context.Now),
             Kind = kind,
             Sessions = slot.Sessions,
             CallKey = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(16)),
@@ -29,21 +29,21 @@ internal static class MatchBooking
             : first.Seeker.WantsToAsk && other.Seeker.WantsToAnswer;
         match.Seats.AddRange(CreateSeat(match, first, asksFirst), CreateSeat(match, other, !asksFirst));
         var isEmailed = other.Seeker.GetsEmails && (isWanted || first.Seeker.GetsEmails);
-        ProposeTime(work, match, slot, isWanted ? first.Id : null, isEmailed);
-        work.Db.Matches.Add(match);
+        ProposeTime(context, match, slot, isWanted ? first.Id : null, isEmailed);
+        context.Db.Matches.Add(match);
         return match;
     }
 
     /// <summary>Proposes a time to both users, or to the partner of the user who requested it.</summary>
-    public static void ProposeTime(MatchContext work, MatchRow match, TimeSlot slot, Guid? wantedBy, bool isEmailed)
+    public static void ProposeTime(MatchContext context, MatchRow match, TimeSlot slot, Guid? wantedBy, bool isEmailed)
     {
         var isNow = match.Kind == MatchOrigin.Now;
         match.State = MatchState.Proposed;
         match.StartsAt = slot.Start;
         match.Minutes = slot.Minutes;
         match.AnswerBy = isNow
-            ? work.Now + QueueMatching.AcceptTimeout
-            : Deadlines.AnswerBy(work.Now, slot.Start, isEmailed);
+            ? context.Now + QueueMatching.AcceptTimeout
+            : Deadlines.AnswerBy(context.Now, slot.Start, isEmailed);
         foreach (var seat in match.Seats)
         {
             seat.HasAgreed = seat.UserId == wantedBy;
@@ -56,7 +56,7 @@ internal static class MatchBooking
     /// <summary>
     /// Records an acceptance. The second one books the match, unless either user is no longer available.
     /// </summary>
-    public static async Task Accept(MatchContext work, MatchSeatRow seat, IReadOnlyList<string> designs)
+    public static async Task Accept(MatchContext context, MatchSeatRow seat, IReadOnlyList<string> designs)
     {
         var match = seat.Match;
         seat.HasAgreed = true;
@@ -68,41 +68,41 @@ internal static class MatchBooking
 
         if (match.Kind == MatchOrigin.Now)
         {
-            match.StartsAt = work.Now;
+            match.StartsAt = context.Now;
         }
 
-        if (await work.FindPair(seat) is not var (own, partner) || !CanBook(match, own, partner))
+        if (await context.FindPair(seat) is not var (own, partner) || !CanBook(match, own, partner))
         {
-            await End(work, match, MatchState.Withdrawn);
+            await End(context, match, MatchState.Withdrawn);
             return;
         }
 
         match.State = MatchState.Agreed;
         seat.News = match.Kind == MatchOrigin.Now ? null : MatchEmailKind.Agreed;
         other.News = seat.News;
-        var ownExperience = await LoadExperience(work.Db, own);
-        var partnerExperience = await LoadExperience(work.Db, partner);
+        var ownExperience = await LoadExperience(context.Db, own);
+        var partnerExperience = await LoadExperience(context.Db, partner);
         var partnerWish = other.Answers ? partnerExperience.Wish : null;
         seat.Mock = seat.Answers ? TurnOrder.ChooseTask(ownExperience, partnerExperience, designs, partnerWish) : null;
         other.Mock = other.Answers ? TurnOrder.ChooseTask(partnerExperience, ownExperience, designs, seat.Mock) : null;
-        await Book(work, own, seat);
-        await Book(work, partner, other);
+        await Book(context, own, seat);
+        await Book(context, partner, other);
 
         // The first acceptance may be hours old, or made by the app on the user's behalf.
         if (match.Kind != MatchOrigin.Now)
         {
-            other.RemindAt ??= work.Now;
+            other.RemindAt ??= context.Now;
         }
     }
 
     /// <summary>Ends a match. If it fell through, users resume searching, except the user who ended it.</summary>
-    public static async Task End(MatchContext work, MatchRow match, MatchState state, MatchSeatRow? by = null)
+    public static async Task End(MatchContext context, MatchRow match, MatchState state, MatchSeatRow? by = null)
     {
         var isBeingRescheduled = match is { State: MatchState.Proposed, WasAgreed: true };
         var isCalledOff = state == MatchState.Canceled || isBeingRescheduled;
         var wasBooked = match.State == MatchState.Agreed || match.WasAgreed;
         match.State = state;
-        match.EndedAt = work.Now;
+        match.EndedAt = context.Now;
         match.Link = null;
         match.WaitsSince = null;
         foreach (var seat in match.Seats)
@@ -113,15 +113,15 @@ internal static class MatchBooking
             seat.News = seat.IsUnaware ? MatchEmailKind.Canceled : null;
             if (wasBooked)
             {
-                await UpdateSearch(work, match, seat);
+                await UpdateSearch(context, match, seat);
             }
         }
     }
 
     /// <summary>Updates a user's search for a partner after their booked match has ended.</summary>
-    private static async Task UpdateSearch(MatchContext work, MatchRow match, MatchSeatRow seat)
+    private static async Task UpdateSearch(MatchContext context, MatchRow match, MatchSeatRow seat)
     {
-        var profile = await work.Db.Partners.AsTracking().SingleOrDefaultAsync(row => row.UserId == seat.UserId);
+        var profile = await context.Db.Partners.AsTracking().SingleOrDefaultAsync(row => row.UserId == seat.UserId);
         if (profile is null)
         {
             return;
@@ -164,18 +164,18 @@ internal static class MatchBooking
     }
 
     /// <summary>Stops a user's search, withdraws their other proposals, and schedules a confirmation request.</summary>
-    private static async Task Book(MatchContext work, PartnerUser person, MatchSeatRow seat)
+    private static async Task Book(MatchContext context, PartnerUser person, MatchSeatRow seat)
     {
         var match = seat.Match;
         var reliability = person.Reliability;
         var usualReminder = Deadlines.RemindAt(match.StartsAt, person.Seeker.Zone, hasMissed: false);
         var earlyReminder = Deadlines.RemindAt(match.StartsAt, person.Seeker.Zone, hasMissed: reliability.Misses > 0);
         DateTimeOffset?[] reminders = [earlyReminder, usualReminder, match.StartsAt - Deadlines.ToCancel];
-        seat.RemindAt = reminders.FirstOrDefault(time => time > work.Now);
+        seat.RemindAt = reminders.FirstOrDefault(time => time > context.Now);
         seat.MustConfirm = reliability.MustConfirm && seat.RemindAt is not null;
         if (match.Kind == MatchOrigin.Now)
         {
-            person.Row.InLineUntil = work.Now;
+            person.Row.InLineUntil = context.Now;
         }
         else
         {
@@ -189,7 +189,7 @@ internal static class MatchBooking
             var isSuperseded = match.Kind != MatchOrigin.Now && !proposal.WasAgreed;
             if (overlapsBooking || isSuperseded)
             {
-                await End(work, proposal, MatchState.Withdrawn);
+                await End(context, proposal, MatchState.Withdrawn);
             }
         }
     }

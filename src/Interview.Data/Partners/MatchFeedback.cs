@@ -10,9 +10,9 @@ public sealed class MatchFeedback(MatchStore store)
     /// <summary>Submits a user's feedback on the session they conducted. It can be sent only once.</summary>
     public Task<MatchOutcome> Send(
         Guid user, Guid match, PartnerFeedback feedback, CancellationToken cancel = default) =>
-        store.Update(user, match, async (work, seat) =>
+        store.Update(user, match, async (context, seat) =>
         {
-            var view = await MatchViewBuilder.Build(work, seat);
+            var view = await MatchViewBuilder.Build(context, seat);
             if (view.SessionToRate is null)
             {
                 return MatchOutcome.FeedbackNotDue;
@@ -29,13 +29,13 @@ public sealed class MatchFeedback(MatchStore store)
             {
                 var signed = feedback with { From = view.OwnName };
                 recipient.Feedback = signed.ToJson();
-                recipient.FeedbackDueAt = recipient.Report is null ? work.Now + Deadlines.ToSendFeedback : null;
+                recipient.FeedbackDueAt = recipient.Report is null ? context.Now + Deadlines.ToSendFeedback : null;
             }
 
             var haveAllInterviewersSent = seat.Match.Seats.TrueForAll(row => row.HasSentFeedback || !row.Asks);
             if (haveAllInterviewersSent)
             {
-                seat.Match.Seats.ForEach(row => Release(work, row));
+                seat.Match.Seats.ForEach(row => Release(context, row));
             }
 
             return MatchOutcome.Succeeded;
@@ -46,7 +46,7 @@ public sealed class MatchFeedback(MatchStore store)
         Guid user, CancellationToken cancel = default)
     {
         var seats = await store.Read(
-            work => work.Db.MatchSeats
+            context => context.Db.MatchSeats
                 .Where(seat => seat.UserId == user && seat.FeedbackShownAt != null)
                 .OrderBy(seat => seat.FeedbackShownAt)
                 .ToListAsync(cancel),
@@ -55,13 +55,13 @@ public sealed class MatchFeedback(MatchStore store)
     }
 
     /// <summary>Releases a seat's pending feedback, if any.</summary>
-    internal static void Release(MatchContext work, MatchSeatRow seat)
+    internal static void Release(MatchContext context, MatchSeatRow seat)
     {
         if (seat.FeedbackDueAt is not null)
         {
             seat.FeedbackDueAt = null;
-            seat.FeedbackShownAt = work.Now;
-            work.Db.MarkLearnerChanged(seat.UserId);
+            seat.FeedbackShownAt = context.Now;
+            context.Db.MarkLearnerChanged(seat.UserId);
         }
     }
 }

@@ -9,25 +9,25 @@ public sealed class MatchRooms(MatchStore store)
     /// <summary>Admits a user to a match's room, which opens ten minutes before the start.</summary>
     /// <returns>The current session's ID, or null if the room isn't open.</returns>
     public Task<Guid?> Enter(Guid user, Guid match, CancellationToken cancel = default) =>
-        store.Update(user, match, async (work, seat) =>
+        store.Update(user, match, async (context, seat) =>
         {
-            if (seat.Match.State != MatchState.Agreed || work.Now < seat.Match.StartsAt - Deadlines.ToPrepare)
+            if (seat.Match.State != MatchState.Agreed || context.Now < seat.Match.StartsAt - Deadlines.ToPrepare)
             {
                 return null;
             }
 
-            if (await work.FindPair(seat) is not var (own, other) || !PartnerFit.MayMeet(own.Seeker, other.Seeker))
+            if (await context.FindPair(seat) is not var (own, other) || !PartnerFit.MayMeet(own.Seeker, other.Seeker))
             {
-                await MatchSessions.ConvertToSolo(work, seat.Match, stays: null);
-                await MatchBooking.End(work, seat.Match, MatchState.Canceled);
+                await MatchSessions.ConvertToSolo(context, seat.Match, stays: null);
+                await MatchBooking.End(context, seat.Match, MatchState.Canceled);
                 return null;
             }
 
-            seat.ArrivedAt ??= work.Now;
+            seat.ArrivedAt ??= context.Now;
             seat.RemindAt = null;
             seat.Note = null;
-            await RecordPresence(work, seat, isEntering: true);
-            var session = await MatchSessions.FindCurrent(work.Db, seat.Match);
+            await RecordPresence(context, seat, isEntering: true);
+            var session = await MatchSessions.FindCurrent(context.Db, seat.Match);
             return session?.Id;
         }, cancel);
 
@@ -36,12 +36,12 @@ public sealed class MatchRooms(MatchStore store)
     /// the clock pauses, and after three minutes the candidate can continue alone.
     /// </summary>
     public Task RecordHeartbeat(Guid user, Guid match, CancellationToken cancel = default) =>
-        store.Update(user, match, async (work, seat) =>
+        store.Update(user, match, async (context, seat) =>
         {
             if (seat is { ArrivedAt: not null, Match.State: MatchState.Agreed })
             {
-                await RecordPresence(work, seat, isEntering: false);
-                await CheckPartnerPresence(work, seat);
+                await RecordPresence(context, seat, isEntering: false);
+                await CheckPartnerPresence(context, seat);
             }
 
             seat.IsUnaware = false;
@@ -50,20 +50,20 @@ public sealed class MatchRooms(MatchStore store)
 
     /// <summary>Declines a proposal, cancels a match, stops waiting for a partner, or leaves the room.</summary>
     public Task Leave(Guid user, Guid match, CancellationToken cancel = default) =>
-        store.Update(user, match, async (work, seat) =>
+        store.Update(user, match, async (context, seat) =>
         {
-            await Leave(work, seat, canMiss: true);
+            await Leave(context, seat, canMiss: true);
             return MatchOutcome.Succeeded;
         }, cancel);
 
     /// <summary>Cancels a match whose partner is overdue to confirm, and resumes the user's search.</summary>
     public Task CancelUnconfirmed(Guid user, Guid match, CancellationToken cancel = default) =>
-        store.Update(user, match, async (work, seat) =>
+        store.Update(user, match, async (context, seat) =>
         {
-            if (IsConfirmationOverdue(seat.Other, work.Now))
+            if (IsConfirmationOverdue(seat.Other, context.Now))
             {
-                await MatchSessions.ConvertToSolo(work, seat.Match, stays: null);
-                await MatchBooking.End(work, seat.Match, MatchState.Canceled, by: seat.Other);
+                await MatchSessions.ConvertToSolo(context, seat.Match, stays: null);
+                await MatchBooking.End(context, seat.Match, MatchState.Canceled, by: seat.Other);
                 seat.IsUnaware = false;
                 seat.News = null;
                 seat.Other!.IsUnaware = true;
@@ -95,59 +95,60 @@ public sealed class MatchRooms(MatchStore store)
 
     /// <summary>Ends an open match at a user's request. The result depends on how far the match has come.</summary>
     /// <param name="canMiss">Whether a late cancellation counts as a no-show.</param>
-    internal static async Task Leave(MatchContext work, MatchSeatRow seat, bool canMiss)
+    internal static async Task Leave(MatchContext context, MatchSeatRow seat, bool canMiss)
     {
         var match = seat.Match;
-        var now = work.Now;
+        var now = context.Now;
         if (match.State == MatchState.Proposed)
         {
-            await MatchBooking.End(work, match, seat.HasAgreed ? MatchState.Withdrawn : MatchState.Declined, by: seat);
+            await MatchBooking.End(
+                context, match, seat.HasAgreed ? MatchState.Withdrawn : MatchState.Declined, by: seat);
             if (seat.HasAgreed && match.Kind != MatchOrigin.Now)
             {
                 // Otherwise, the same match would be proposed again.
-                await Matchmaker.StopSearching(work, seat.UserId);
+                await Matchmaker.StopSearching(context, seat.UserId);
             }
         }
         else if (match is { State: MatchState.Agreed, HasBegun: true })
         {
-            await LeaveEarly(work, leaver: IsPresent(seat.Other, now) ? seat : seat.Other!);
+            await LeaveEarly(context, leaver: IsPresent(seat.Other, now) ? seat : seat.Other!);
         }
         else if (match.State == MatchState.Agreed && seat.HasCome && now >= match.StartsAt + TimeSlot.Grace)
         {
-            await MatchTimeouts.HandleNoShow(work, match);
+            await MatchTimeouts.HandleNoShow(context, match);
         }
         else if (match.State == MatchState.Agreed)
         {
             var isNoShow = canMiss && IsTooLateToCancel(seat, now);
             seat.IsKept = isNoShow ? false : null;
-            await MatchSessions.ConvertToSolo(work, match, stays: null);
-            await MatchBooking.End(work, match, MatchState.Canceled, by: seat);
+            await MatchSessions.ConvertToSolo(context, match, stays: null);
+            await MatchBooking.End(context, match, MatchState.Canceled, by: seat);
         }
     }
 
     /// <summary>Records that a user is in the room. The session length is fixed once both are.</summary>
-    private static async Task RecordPresence(MatchContext work, MatchSeatRow seat, bool isEntering)
+    private static async Task RecordPresence(MatchContext context, MatchSeatRow seat, bool isEntering)
     {
         var match = seat.Match;
-        var isPartnerPresent = IsPresent(seat.Other, work.Now);
-        seat.SeenAt = work.Now;
+        var isPartnerPresent = IsPresent(seat.Other, context.Now);
+        seat.SeenAt = context.Now;
         if (!match.HasBegun && (isEntering || isPartnerPresent))
         {
             match.HasBegun = isPartnerPresent;
-            await MatchSessions.AssignSeats(work, seat, match.Slot.MinutesFrom(work.Now)!.Value);
+            await MatchSessions.AssignSeats(context, seat, match.Slot.MinutesFrom(context.Now)!.Value);
         }
     }
 
-    private static async Task CheckPartnerPresence(MatchContext work, MatchSeatRow seat)
+    private static async Task CheckPartnerPresence(MatchContext context, MatchSeatRow seat)
     {
         var match = seat.Match;
-        var isPartnerPresent = IsPresent(seat.Other, work.Now);
+        var isPartnerPresent = IsPresent(seat.Other, context.Now);
         if (isPartnerPresent && match.WaitsSince is null)
         {
             return;
         }
 
-        var session = await MatchSessions.FindCurrent(work.Db, match);
+        var session = await MatchSessions.FindCurrent(context.Db, match);
         if (session is not { IsStarted: true })
         {
             // Between sessions, there's no clock to stop.
@@ -159,13 +160,13 @@ public sealed class MatchRooms(MatchStore store)
         var hasJustDropped = !isPartnerPresent && match.WaitsSince is null;
         if (isPartnerPresent || hasJustDropped)
         {
-            match.WaitsSince = isPartnerPresent ? null : work.Now;
-            await MatchSessions.SetClock(work, session, interviewer, runs: isPartnerPresent);
-            await MatchSessions.NotifyRooms(work.Db, match);
+            match.WaitsSince = isPartnerPresent ? null : context.Now;
+            await MatchSessions.SetClock(context, session, interviewer, runs: isPartnerPresent);
+            await MatchSessions.NotifyRooms(context.Db, match);
         }
-        else if (work.Now >= match.WaitsSince + Deadlines.ToReturn)
+        else if (context.Now >= match.WaitsSince + Deadlines.ToReturn)
         {
-            await LeaveEarly(work, leaver: seat.Other!);
+            await LeaveEarly(context, leaver: seat.Other!);
         }
     }
 
@@ -173,14 +174,14 @@ public sealed class MatchRooms(MatchStore store)
     /// Ends a match that a partner left early. Both users showed up, so both count as having attended. A lost
     /// connection never counts against them.
     /// </summary>
-    private static async Task LeaveEarly(MatchContext work, MatchSeatRow leaver)
+    private static async Task LeaveEarly(MatchContext context, MatchSeatRow leaver)
     {
         var match = leaver.Match;
-        var sessions = await MatchSessions.ListForMatch(work.Db, match);
+        var sessions = await MatchSessions.ListForMatch(context.Db, match);
         var isOnlyFirstOfTwoStarted = sessions.Count == 2 && sessions[0].IsStarted && !sessions[1].IsStarted;
         leaver.OwesInterview = isOnlyFirstOfTwoStarted && sessions[0].Candidate == leaver;
         match.Seats.ForEach(seat => seat.IsKept = true);
-        await MatchSessions.ConvertToSolo(work, match, stays: leaver.Other);
-        await MatchBooking.End(work, match, MatchState.Left, by: leaver);
+        await MatchSessions.ConvertToSolo(context, match, stays: leaver.Other);
+        await MatchBooking.End(context, match, MatchState.Left, by: leaver);
     }
 }

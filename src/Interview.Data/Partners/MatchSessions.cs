@@ -52,12 +52,12 @@ internal static class MatchSessions
     }
 
     /// <summary>Assigns a user's seats. The clock can start once both users have theirs.</summary>
-    public static async Task AssignSeats(MatchContext work, MatchSeatRow seat, int minutes)
+    public static async Task AssignSeats(MatchContext context, MatchSeatRow seat, int minutes)
     {
-        var db = work.Db;
+        var db = context.Db;
         foreach (var candidate in seat.Match.Seats.Where(seatRow => seatRow is { Mock: not null, SessionId: null }))
         {
-            candidate.SessionId = Guid.CreateVersion7(work.Now);
+            candidate.SessionId = Guid.CreateVersion7(context.Now);
             db.MockSessions.Add(new MockSessionRow
             {
                 Id = candidate.SessionId.Value,
@@ -66,7 +66,7 @@ internal static class MatchSessions
                 Minutes = minutes,
                 InviteKey = MockSessions.CreateKey(),
                 MatchId = seat.MatchId,
-                CreatedAt = work.Now,
+                CreatedAt = context.Now,
             });
         }
 
@@ -89,10 +89,10 @@ internal static class MatchSessions
     }
 
     /// <summary>Pauses or resumes a session's clock, unless it's already in that state.</summary>
-    public static Task SetClock(MatchContext work, MatchSession mockSession, Guid by, bool runs)
+    public static Task SetClock(MatchContext context, MatchSession mockSession, Guid by, bool runs)
     {
         var change = new NewMockEvent(MockRole.Interviewer, runs ? MockEventKind.Resumed : MockEventKind.Paused);
-        return MockEventStore.Add(work.Db, by, mockSession.Id, change, work.Now);
+        return MockEventStore.Add(context.Db, by, mockSession.Id, change, context.Now);
     }
 
     /// <summary>
@@ -100,9 +100,9 @@ internal static class MatchSessions
     /// that
     /// hasn't started is deleted. The clock runs only if the candidate is present.
     /// </summary>
-    public static async Task ConvertToSolo(MatchContext work, MatchRow match, MatchSeatRow? stays)
+    public static async Task ConvertToSolo(MatchContext context, MatchRow match, MatchSeatRow? stays)
     {
-        var db = work.Db;
+        var db = context.Db;
         await NotifyRooms(db, match);
         var sessions = await ListForMatch(db, match);
         foreach (var mockSession in sessions.Where(mockSession => mockSession is { IsEnded: false, IsAlone: false }))
@@ -121,9 +121,9 @@ internal static class MatchSessions
                 .SetProperty(row => row.InterviewerId, (Guid?)null)
                 .SetProperty(row => row.MatchId, (Guid?)null));
             var candidate = mockSession.Candidate.UserId;
-            await SetClock(work, mockSession, candidate, runs: mockSession.Candidate == stays);
+            await SetClock(context, mockSession, candidate, runs: mockSession.Candidate == stays);
             var remark = new NewMockEvent(MockRole.Interviewer, MockEventKind.Remarked, TakeoverRemark);
-            await MockEventStore.Add(db, candidate, mockSession.Id, remark, work.Now);
+            await MockEventStore.Add(db, candidate, mockSession.Id, remark, context.Now);
         }
     }
 }

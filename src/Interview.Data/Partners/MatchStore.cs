@@ -34,23 +34,23 @@ public sealed class MatchStore(
     /// </summary>
     internal Task<T?> Update<T>(
         Guid user, Guid match, Func<MatchContext, MatchSeatRow, Task<T>> change, CancellationToken cancel) => Update(
-        async work =>
+        async context =>
         {
-            var seat = await work.FindSeat(user, match);
+            var seat = await context.FindSeat(user, match);
             if (seat is null)
             {
                 return default;
             }
 
-            await MatchTimeouts.Advance(work, seat.Match);
-            return await change(work, seat);
+            await MatchTimeouts.Advance(context, seat.Match);
+            return await change(context, seat);
         },
         cancel);
 
     /// <summary>Runs an update that has no result.</summary>
-    internal Task Update(Func<MatchContext, Task> change, CancellationToken cancel) => Update<bool>(async work =>
+    internal Task Update(Func<MatchContext, Task> change, CancellationToken cancel) => Update<bool>(async context =>
     {
-        await change(work);
+        await change(context);
         return true;
     }, cancel);
 

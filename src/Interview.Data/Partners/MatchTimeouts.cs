@@ -21,9 +21,9 @@ internal static class MatchTimeouts
         _ => false,
     };
 
-    public static async Task Advance(MatchContext work, MatchRow match)
+    public static async Task Advance(MatchContext context, MatchRow match)
     {
-        var now = work.Now;
+        var now = context.Now;
         if (!IsDue(match, now))
         {
             return;
@@ -31,24 +31,24 @@ internal static class MatchTimeouts
 
         if (match.State == MatchState.Proposed)
         {
-            await MatchBooking.End(work, match, MatchState.Declined);
+            await MatchBooking.End(context, match, MatchState.Declined);
         }
         else if (HasDeletedParticipant(match))
         {
-            await MatchSessions.ConvertToSolo(work, match, stays: match.Seats.FirstOrDefault());
-            await MatchBooking.End(work, match, MatchState.Canceled);
+            await MatchSessions.ConvertToSolo(context, match, stays: match.Seats.FirstOrDefault());
+            await MatchBooking.End(context, match, MatchState.Canceled);
         }
         else if (match.HasBegun)
         {
-            await EndIfOver(work, match);
+            await EndIfOver(context, match);
         }
         else if (IsTooLateToStart(match, now))
         {
-            await HandleNoShow(work, match);
+            await HandleNoShow(context, match);
         }
         else if (match.Seats.Find(seat => HasFailedToConfirm(seat, now)) is { } unconfirmedSeat)
         {
-            await MatchBooking.End(work, match, MatchState.Canceled, by: unconfirmedSeat);
+            await MatchBooking.End(context, match, MatchState.Canceled, by: unconfirmedSeat);
             unconfirmedSeat.IsUnaware = true;
             unconfirmedSeat.News = MatchEmailKind.Canceled;
         }
@@ -62,7 +62,7 @@ internal static class MatchTimeouts
     /// Handles a match that at least one user missed. Missing a just-accepted match from the queue doesn't count as a
     /// no-show.
     /// </summary>
-    public static async Task HandleNoShow(MatchContext work, MatchRow match)
+    public static async Task HandleNoShow(MatchContext context, MatchRow match)
     {
         foreach (var seat in match.Seats)
         {
@@ -77,8 +77,8 @@ internal static class MatchTimeouts
             }
         }
 
-        await MatchSessions.ConvertToSolo(work, match, stays: null);
-        await MatchBooking.End(work, match, MatchState.Missed);
+        await MatchSessions.ConvertToSolo(context, match, stays: null);
+        await MatchBooking.End(context, match, MatchState.Missed);
     }
 
     private static void RequestConfirmations(MatchRow match, DateTimeOffset now)
@@ -100,15 +100,15 @@ internal static class MatchTimeouts
     private static bool HasFailedToConfirm(MatchSeatRow seat, DateTimeOffset now) =>
         seat is { MustConfirm: true, RemindAt: not null } && now >= Deadlines.OffAt(seat.Match.StartsAt);
 
-    private static async Task EndIfOver(MatchContext work, MatchRow match)
+    private static async Task EndIfOver(MatchContext context, MatchRow match)
     {
         var bothSeenAt = match.Seats.Min(seat => seat.SeenAt);
         var quietSince = bothSeenAt > match.Slot.End ? bothSeenAt.Value : match.Slot.End;
-        if (work.Now >= quietSince + Overtime || await MatchSessions.FindCurrent(work.Db, match) is null)
+        if (context.Now >= quietSince + Overtime || await MatchSessions.FindCurrent(context.Db, match) is null)
         {
             match.Seats.ForEach(seat => seat.IsKept = true);
-            await MatchSessions.ConvertToSolo(work, match, stays: null);
-            await MatchBooking.End(work, match, MatchState.Held);
+            await MatchSessions.ConvertToSolo(context, match, stays: null);
+            await MatchBooking.End(context, match, MatchState.Held);
         }
     }
 }

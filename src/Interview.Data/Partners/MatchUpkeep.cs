@@ -26,14 +26,14 @@ public sealed class MatchUpkeep(MatchStore store, EmailQueue emails, ILogger<Mat
             return;
         }
 
-        await store.Update(async work =>
+        await store.Update(async context =>
         {
-            foreach (var seat in await QueryDueFeedback(work).AsTracking().ToListAsync())
+            foreach (var seat in await QueryDueFeedback(context).AsTracking().ToListAsync())
             {
-                MatchFeedback.Release(work, seat);
+                MatchFeedback.Release(context, seat);
             }
 
-            return await QueryStaleMatches(work).ExecuteDeleteAsync();
+            return await QueryStaleMatches(context).ExecuteDeleteAsync();
         }, cancel);
     }
 
@@ -43,7 +43,7 @@ public sealed class MatchUpkeep(MatchStore store, EmailQueue emails, ILogger<Mat
     public async Task SendNotifications(Func<MatchNotification, Email?> write, CancellationToken cancel = default)
     {
         var pending = await store.Read(
-            work => work.Db.MatchSeats.Where(seat => seat.News != null).ToListAsync(cancel), cancel);
+            context => context.Db.MatchSeats.Where(seat => seat.News != null).ToListAsync(cancel), cancel);
         foreach (var seat in pending)
         {
             await WorkItem.Run(log, seat.MatchId, () => Notify(seat.UserId, seat.MatchId, write, cancel), cancel);
@@ -51,49 +51,50 @@ public sealed class MatchUpkeep(MatchStore store, EmailQueue emails, ILogger<Mat
     }
 
     private Task AdvanceMatch(Guid id, HashSet<Guid> barred, CancellationToken cancel) =>
-        store.Update(async work =>
+        store.Update(async context =>
         {
-            var match = await work.Matches.SingleOrDefaultAsync(row => row.Id == id);
+            var match = await context.Matches.SingleOrDefaultAsync(row => row.Id == id);
             if (match is null)
             {
                 return;
             }
 
-            await MatchTimeouts.Advance(work, match);
+            await MatchTimeouts.Advance(context, match);
             if (barred.Contains(id) && match.EndedAt is null)
             {
-                await MatchSessions.ConvertToSolo(work, match, stays: null);
+                await MatchSessions.ConvertToSolo(context, match, stays: null);
                 var endState = match.State == MatchState.Agreed ? MatchState.Canceled : MatchState.Withdrawn;
-                await MatchBooking.End(work, match, endState);
+                await MatchBooking.End(context, match, endState);
             }
         }, cancel);
 
     private async Task Notify(Guid user, Guid match, Func<MatchNotification, Email?> write, CancellationToken cancel)
     {
         var emailData =
-            await store.Read(async work => await LoadEmailData(work, await work.FindSeat(user, match)), cancel);
+            await store.Read(
+                async context => await LoadEmailData(context, await context.FindSeat(user, match)), cancel);
         var email = emailData is null ? null : write(emailData);
         var encrypted = email is null ? null : emails.Protect(email);
-        await store.Update(async work =>
+        await store.Update(async context =>
         {
             // Another node may have sent it, or the match may have changed since the email was written.
-            var seat = await work.FindSeat(user, match);
-            if (seat is null || await LoadEmailData(work, seat) != emailData)
+            var seat = await context.FindSeat(user, match);
+            if (seat is null || await LoadEmailData(context, seat) != emailData)
             {
                 return;
             }
 
             seat.News = null;
-            var lifetime = seat.Match.StartsAt - work.Now;
+            var lifetime = seat.Match.StartsAt - context.Now;
             if (encrypted is not null && lifetime > TimeSpan.Zero)
             {
-                work.Db.Emails.Add(EmailQueue.CreateRow(encrypted, work.Now, lifetime, user));
+                context.Db.Emails.Add(EmailQueue.CreateRow(encrypted, context.Now, lifetime, user));
             }
         }, cancel);
     }
 
     /// <summary>Loads a notification's data, or returns null if none is pending or the user can't be emailed.</summary>
-    private static async Task<MatchNotification?> LoadEmailData(MatchContext work, MatchSeatRow? seat)
+    private static async Task<MatchNotification?> LoadEmailData(MatchContext context, MatchSeatRow? seat)
     {
         if (seat?.News is not { } news)
         {
@@ -102,35 +103,36 @@ public sealed class MatchUpkeep(MatchStore store, EmailQueue emails, ILogger<Mat
 
         var user = seat.UserId;
         var recipient = await (
-            from account in work.Db.Accounts
+            from account in context.Db.Accounts
             where account.Id == user && account.EmailConfirmed && account.BlockedAt == null
-            join partner in work.Db.Partners on account.Id equals partner.UserId
+            join partner in context.Db.Partners on account.Id equals partner.UserId
             select new { account.Email, partner.TimeZone }).SingleOrDefaultAsync();
         if (recipient?.Email is null)
         {
             return null;
         }
 
-        return new MatchNotification(user, recipient.Email, recipient.TimeZone, news, MatchSummary.Of(seat, work.Now))
+        return new MatchNotification(
+            user, recipient.Email, recipient.TimeZone, news, MatchSummary.Of(seat, context.Now))
         {
             PartnerLevel = seat.Other?.Level ?? seat.Level,
             MustConfirm = seat.MustConfirm,
         };
     }
 
-    private static async Task<(List<Guid> Due, HashSet<Guid> Barred, bool HasCleanup)> LoadDueWork(MatchContext work)
+    private static async Task<(List<Guid> Due, HashSet<Guid> Barred, bool HasCleanup)> LoadDueWork(MatchContext context)
     {
-        var open = await work.Matches
+        var open = await context.Matches
             .Where(match => match.State == MatchState.Proposed || match.State == MatchState.Agreed).ToListAsync();
         var ids = open.SelectMany(match => match.Seats).Select(seat => seat.UserId).Distinct().ToList();
-        var users = await work.People.Read(row => ids.Contains(row.UserId));
+        var users = await context.People.Read(row => ids.Contains(row.UserId));
         var usersById = users.ToDictionary(user => user.Id);
         var barred = open.Where(match => IsBarred(match, usersById)).Select(match => match.Id).ToHashSet();
-        var due = open.Where(match => MatchTimeouts.IsDue(match, work.Now))
+        var due = open.Where(match => MatchTimeouts.IsDue(match, context.Now))
             .Select(match => match.Id)
             .Union(barred)
             .ToList();
-        var hasCleanup = await QueryDueFeedback(work).AnyAsync() || await QueryStaleMatches(work).AnyAsync();
+        var hasCleanup = await QueryDueFeedback(context).AnyAsync() || await QueryStaleMatches(context).AnyAsync();
         return (due, barred, hasCleanup);
     }
 
@@ -141,14 +143,14 @@ public sealed class MatchUpkeep(MatchStore store, EmailQueue emails, ILogger<Mat
         return users is [{ } first, { } second] && !PartnerFit.MayMeet(first.Seeker, second.Seeker);
     }
 
-    private static IQueryable<MatchSeatRow> QueryDueFeedback(MatchContext work) =>
-        work.Db.MatchSeats.Where(seat => seat.FeedbackDueAt != null && seat.FeedbackDueAt <= work.Now);
+    private static IQueryable<MatchSeatRow> QueryDueFeedback(MatchContext context) =>
+        context.Db.MatchSeats.Where(seat => seat.FeedbackDueAt != null && seat.FeedbackDueAt <= context.Now);
 
     /// <summary>Queries old declined or withdrawn proposals, except those that record a block of a partner.</summary>
-    private static IQueryable<MatchRow> QueryStaleMatches(MatchContext work)
+    private static IQueryable<MatchRow> QueryStaleMatches(MatchContext context)
     {
-        var before = work.Now - Matchmaker.ActiveDuration;
-        return work.Db.Matches.Where(match =>
+        var before = context.Now - Matchmaker.ActiveDuration;
+        return context.Db.Matches.Where(match =>
             (match.State == MatchState.Declined || match.State == MatchState.Withdrawn)
             && match.EndedAt < before && !match.Seats.Any(seat => seat.IsNeverAgain));
     }

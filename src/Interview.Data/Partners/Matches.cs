@@ -11,10 +11,10 @@ public sealed class Matches(MatchStore store)
 
     /// <summary>Returns a user's view of a match, or null if they aren't a participant.</summary>
     public Task<MatchView?> Find(Guid user, Guid match, CancellationToken cancel = default) => store.Read(
-        async work =>
+        async context =>
         {
-            var seat = await work.FindSeat(user, match);
-            return seat is null ? null : await MatchViewBuilder.Build(work, seat);
+            var seat = await context.FindSeat(user, match);
+            return seat is null ? null : await MatchViewBuilder.Build(context, seat);
         },
         cancel);
 
@@ -22,10 +22,10 @@ public sealed class Matches(MatchStore store)
     /// Returns the match to show on every page: one that needs a response, was just canceled, or is next. Returns null
     /// if there's none.
     /// </summary>
-    public Task<MatchSummary?> FindNext(Guid user, CancellationToken cancel = default) => store.Read(async work =>
+    public Task<MatchSummary?> FindNext(Guid user, CancellationToken cancel = default) => store.Read(async context =>
     {
-        var now = work.Now;
-        var matches = await work.QueryMatches(user)
+        var now = context.Now;
+        var matches = await context.QueryMatches(user)
             .Where(match => match.EndedAt == null
                 || (match.StartsAt > now && match.Seats.Any(seat => seat.UserId == user && seat.IsUnaware)))
             .ToListAsync(cancel);
@@ -47,7 +47,7 @@ public sealed class Matches(MatchStore store)
         IReadOnlyList<string> designs,
         bool isShort = false,
         CancellationToken cancel = default) =>
-        store.Update(user, match, async (work, seat) =>
+        store.Update(user, match, async (context, seat) =>
         {
             if (seat.Match.State == MatchState.Proposed)
             {
@@ -56,9 +56,9 @@ public sealed class Matches(MatchStore store)
                     seat.Match.Minutes = TimeSlot.ShortMinutes;
                 }
 
-                await MatchBooking.Accept(work, seat, designs);
+                await MatchBooking.Accept(context, seat, designs);
             }
-            else if (work.Now >= seat.RemindAt)
+            else if (context.Now >= seat.RemindAt)
             {
                 seat.RemindAt = null;
                 seat.News = null;
@@ -70,10 +70,10 @@ public sealed class Matches(MatchStore store)
     /// <summary>Proposes another time at which both are available. The partner must accept again.</summary>
     public Task<MatchOutcome> Reschedule(
         Guid user, Guid match, DateTimeOffset start, CancellationToken cancel = default) =>
-        store.Update(user, match, async (work, seat) =>
+        store.Update(user, match, async (context, seat) =>
         {
-            var both = await work.FindPair(seat);
-            var times = MatchViewBuilder.ListAlternativeTimes(seat, both, work.Now);
+            var both = await context.FindPair(seat);
+            var times = MatchViewBuilder.ListAlternativeTimes(seat, both, context.Now);
             var slots = times.Where(time => time.Start == start).ToList();
             if (slots is not [var slot])
             {
@@ -82,7 +82,7 @@ public sealed class Matches(MatchStore store)
 
             seat.Match.Moves++;
             var partner = both!.Value.Other;
-            MatchBooking.ProposeTime(work, seat.Match, slot, wantedBy: user, isEmailed: partner.Seeker.GetsEmails);
+            MatchBooking.ProposeTime(context, seat.Match, slot, wantedBy: user, isEmailed: partner.Seeker.GetsEmails);
             return MatchOutcome.Succeeded;
         }, cancel);
 
@@ -106,9 +106,9 @@ public sealed class Matches(MatchStore store)
 
     /// <summary>Sets the meeting link, or removes it if null. Allowed only when partners are colleagues.</summary>
     public Task<MatchOutcome> SetLink(Guid user, Guid match, string? link, CancellationToken cancel = default) =>
-        store.Update(user, match, async (work, seat) =>
+        store.Update(user, match, async (context, seat) =>
         {
-            if (!work.Options.AreColleagues)
+            if (!context.Options.AreColleagues)
             {
                 return MatchOutcome.LinksNotAllowed;
             }
@@ -130,7 +130,7 @@ public sealed class Matches(MatchStore store)
             }
 
             seat.Match.Link = address;
-            await MatchSessions.NotifyRooms(work.Db, seat.Match);
+            await MatchSessions.NotifyRooms(context.Db, seat.Match);
             return MatchOutcome.Succeeded;
         }, cancel);
 

@@ -22,12 +22,12 @@ public sealed class Matchmaker(MatchStore store, ILogger<Matchmaker> log)
         Guid? partner = null;
         if (chosen is not null)
         {
-            partner = await store.Read(work => FindPartner(work, user, chosen), cancel);
+            partner = await store.Read(context => FindPartner(context, user, chosen), cancel);
         }
 
-        return await store.Update<Guid?>(async work =>
+        return await store.Update<Guid?>(async context =>
         {
-            var people = await work.People.Read(row => row.UserId == user || row.UserId == partner);
+            var people = await context.People.Read(row => row.UserId == user || row.UserId == partner);
             var own = people.Find(partnerUser => partnerUser.Id == user);
             if (own is not { Access: PartnerAccess.Open, CanBook: true })
             {
@@ -35,31 +35,31 @@ public sealed class Matchmaker(MatchStore store, ILogger<Matchmaker> log)
             }
 
             own.Row.IsLooking = true;
-            own.Row.ActiveUntil = work.Now + ActiveDuration;
-            own.Row.WaitsSince ??= work.Now;
+            own.Row.ActiveUntil = context.Now + ActiveDuration;
+            own.Row.WaitsSince ??= context.Now;
             var other = people.Find(partnerUser => partnerUser.Id == partner);
             if (other is not { IsWaiting: true } || !own.IsWaiting)
             {
                 return null;
             }
 
-            var offer = PartnerFit.FindOffer(own.Seeker, other.Seeker, work.Now);
+            var offer = PartnerFit.FindOffer(own.Seeker, other.Seeker, context.Now);
             if (offer is null || offer.Slot.Start != chosen?.Start)
             {
                 return null;
             }
 
-            return MatchBooking.Propose(work, MatchOrigin.Paired, (own, other), offer.Slot, isWanted: true).Id;
+            return MatchBooking.Propose(context, MatchOrigin.Paired, (own, other), offer.Slot, isWanted: true).Id;
         }, cancel);
     }
 
     /// <summary>Stops a user's search and withdraws their open proposals. Agreed matches are kept.</summary>
     public Task Stop(Guid user, CancellationToken cancel = default) =>
-        store.Update(work => StopSearching(work, user), cancel);
+        store.Update(context => StopSearching(context, user), cancel);
 
-    internal static async Task StopSearching(MatchContext work, Guid user)
+    internal static async Task StopSearching(MatchContext context, Guid user)
     {
-        var own = await work.People.Find(user);
+        var own = await context.People.Find(user);
         if (own is null)
         {
             return;
@@ -67,12 +67,12 @@ public sealed class Matchmaker(MatchStore store, ILogger<Matchmaker> log)
 
         foreach (var seat in own.Seats.Where(seat => seat.Match is { State: MatchState.Proposed, WasAgreed: false }))
         {
-            await MatchBooking.End(work, seat.Match, MatchState.Withdrawn, by: seat);
+            await MatchBooking.End(context, seat.Match, MatchState.Withdrawn, by: seat);
         }
 
         own.Row.IsLooking = false;
         own.Row.WaitsSince = null;
-        own.Row.ActiveUntil = work.Now;
+        own.Row.ActiveUntil = context.Now;
     }
 
     /// <summary>Pairs waiting users, and invites partners for the rest. Safe to run on several nodes at once.</summary>
@@ -85,20 +85,21 @@ public sealed class Matchmaker(MatchStore store, ILogger<Matchmaker> log)
         foreach (var offer in pairs)
         {
             await WorkItem.Run(
-                log, offer.Seeker.Id, () => store.Update(work => PairIfAvailable(work, offer), cancel), cancel);
+                log, offer.Seeker.Id, () => store.Update(context => PairIfAvailable(context, offer), cancel), cancel);
         }
 
         foreach (var offers in invitations.GroupBy(offer => offer.Seeker.Id))
         {
             await WorkItem.Run(
-                log, offers.Key, () => store.Update(work => SendInvitations(work, offers), cancel), cancel);
+                log, offers.Key, () => store.Update(context => SendInvitations(context, offers), cancel), cancel);
         }
     }
 
-    private static async Task<(IReadOnlyList<Offer> Pairs, IReadOnlyList<Offer> Invitations)> Search(MatchContext work)
+    private static async Task<(IReadOnlyList<Offer> Pairs, IReadOnlyList<Offer> Invitations)> Search(
+        MatchContext context)
     {
-        var people = await work.People.ListActive();
-        var now = work.Now;
+        var people = await context.People.ListActive();
+        var now = context.Now;
         var pairs = Pairing.Pair([.. people.Where(user => user.IsWaiting).Select(user => user.Seeker)], now);
         var paired = pairs.SelectMany(pair => new[] { pair.Seeker.Id, pair.Partner.Id }).ToHashSet();
         var unpaired = people.FindAll(user => !paired.Contains(user.Id));
@@ -111,9 +112,9 @@ public sealed class Matchmaker(MatchStore store, ILogger<Matchmaker> log)
     }
 
     private static async Task<Guid?> FindPartner(
-        MatchContext work, Guid user, (DateTimeOffset Start, InterviewLevel Level)? chosen)
+        MatchContext context, Guid user, (DateTimeOffset Start, InterviewLevel Level)? chosen)
     {
-        var people = await work.People.Read(row => row.UserId == user || row.ActiveUntil > work.Now);
+        var people = await context.People.Read(row => row.UserId == user || row.ActiveUntil > context.Now);
         var own = people.Find(person => person.Id == user);
         if (own is null)
         {
@@ -121,7 +122,7 @@ public sealed class Matchmaker(MatchStore store, ILogger<Matchmaker> log)
         }
 
         var waiting = people.Where(person => person.IsWaiting).Select(person => person.Seeker);
-        var chosenOffer = PartnerFit.FindOffers(own.Seeker, waiting, work.Now)
+        var chosenOffer = PartnerFit.FindOffers(own.Seeker, waiting, context.Now)
             .FirstOrDefault(offer => (offer.Slot.Start, (InterviewLevel)offer.Partner.Level) == chosen);
         return chosenOffer?.Partner.Id;
     }
@@ -129,52 +130,52 @@ public sealed class Matchmaker(MatchStore store, ILogger<Matchmaker> log)
     private static bool IsDueForInvitations(PartnerUser person, DateTimeOffset now) =>
         person.IsWaiting && now >= person.Row.AskedAroundAt + PartnerOutreach.RetryInterval;
 
-    private static async Task PairIfAvailable(MatchContext work, Offer planned)
+    private static async Task PairIfAvailable(MatchContext context, Offer planned)
     {
-        var pair = await work.FindPair(planned.Seeker.Id, planned.Partner.Id);
+        var pair = await context.FindPair(planned.Seeker.Id, planned.Partner.Id);
         if (pair is not ({ IsWaiting: true } seeker, { IsWaiting: true } partner))
         {
             return;
         }
 
-        var offer = PartnerFit.FindOffer(seeker.Seeker, partner.Seeker, work.Now);
+        var offer = PartnerFit.FindOffer(seeker.Seeker, partner.Seeker, context.Now);
         if (offer is null)
         {
             return;
         }
 
-        MatchBooking.Propose(work, MatchOrigin.Paired, (seeker, partner), offer.Slot, isWanted: false);
+        MatchBooking.Propose(context, MatchOrigin.Paired, (seeker, partner), offer.Slot, isWanted: false);
     }
 
-    private static async Task SendInvitations(MatchContext work, IGrouping<Guid, Offer> offers)
+    private static async Task SendInvitations(MatchContext context, IGrouping<Guid, Offer> offers)
     {
         var ids = offers.Select(offer => offer.Partner.Id).Append(offers.Key).ToList();
-        var users = await work.People.Read(row => ids.Contains(row.UserId));
+        var users = await context.People.Read(row => ids.Contains(row.UserId));
         var people = users.ToDictionary(person => person.Id);
-        if (!people.TryGetValue(offers.Key, out var seeker) || !IsDueForInvitations(seeker, work.Now))
+        if (!people.TryGetValue(offers.Key, out var seeker) || !IsDueForInvitations(seeker, context.Now))
         {
             return;
         }
 
         foreach (var offer in offers)
         {
-            Invite(work, seeker, people.GetValueOrDefault(offer.Partner.Id), offer.Slot);
+            Invite(context, seeker, people.GetValueOrDefault(offer.Partner.Id), offer.Slot);
         }
 
-        seeker.Row.AskedAroundAt = work.Now;
+        seeker.Row.AskedAroundAt = context.Now;
     }
 
-    private static void Invite(MatchContext work, PartnerUser seeker, PartnerUser? other, TimeSlot slot)
+    private static void Invite(MatchContext context, PartnerUser seeker, PartnerUser? other, TimeSlot slot)
     {
-        if (other is null || !other.CanBeInvited(work.Now))
+        if (other is null || !other.CanBeInvited(context.Now))
         {
             return;
         }
 
         if (PartnerFit.CountSessions(seeker.Seeker, other.Seeker) == slot.Sessions)
         {
-            other.Row.AskedAt = work.Now;
-            MatchBooking.Propose(work, MatchOrigin.Asked, (seeker, other), slot, isWanted: true);
+            other.Row.AskedAt = context.Now;
+            MatchBooking.Propose(context, MatchOrigin.Asked, (seeker, other), slot, isWanted: true);
         }
     }
 }

@@ -15,9 +15,9 @@ public sealed class PartnerProfiles(MatchStore store)
     private static readonly TimeSpan AvailabilityHorizon = TimeSpan.FromDays(9);
 
     /// <summary>Loads the data for a user's partner search page.</summary>
-    public Task<PartnerHome> GetHome(Guid? user, CancellationToken cancel = default) => store.Read(async work =>
+    public Task<PartnerHome> GetHome(Guid? user, CancellationToken cancel = default) => store.Read(async context =>
     {
-        if (work.Options.Scope == PartnerScope.Off)
+        if (context.Options.Scope == PartnerScope.Off)
         {
             return new PartnerHome(PartnerAccess.Off);
         }
@@ -27,12 +27,12 @@ public sealed class PartnerProfiles(MatchStore store)
             return new PartnerHome(PartnerAccess.NoAccount);
         }
 
-        var now = work.Now;
-        var all = await work.People.Read(row => row.UserId == id || row.ActiveUntil > now || row.InLineUntil > now);
+        var now = context.Now;
+        var all = await context.People.Read(row => row.UserId == id || row.ActiveUntil > now || row.InLineUntil > now);
         var own = all.Find(person => person.Id == id);
         if (own is null)
         {
-            return new PartnerHome(await work.People.GetAccessWithoutProfile(id));
+            return new PartnerHome(await context.People.GetAccessWithoutProfile(id));
         }
 
         var compatible = all.FindAll(other => PartnerFit.CountSessions(own.Seeker, other.Seeker) > 0);
@@ -42,18 +42,19 @@ public sealed class PartnerProfiles(MatchStore store)
     /// <summary>Validates and saves a user's partner profile.</summary>
     /// <returns>A validation error, or null if the profile was saved.</returns>
     public Task<string?> Save(Guid user, PartnerProfile profile, CancellationToken cancel = default) =>
-        store.Update(async work =>
+        store.Update(async context =>
         {
-            if (await Validate(work, user, profile) is { } fault)
+            if (await Validate(context, user, profile) is { } fault)
             {
                 return fault;
             }
 
-            var row = await work.Db.Partners.AsTracking().SingleOrDefaultAsync(partnerRow => partnerRow.UserId == user);
+            var row = await context.Db.Partners.AsTracking()
+                .SingleOrDefaultAsync(partnerRow => partnerRow.UserId == user);
             if (row is null)
             {
                 row = new PartnerRow { UserId = user, Name = "", CalendarKey = MockSessions.CreateKey() };
-                work.Db.Partners.Add(row);
+                context.Db.Partners.Add(row);
             }
 
             row.Name = profile.Name;
@@ -69,7 +70,7 @@ public sealed class PartnerProfiles(MatchStore store)
     /// <summary>Replaces a user's available hours, ignoring any that are past or too far ahead.</summary>
     public Task<MatchOutcome> SetAvailability(
         Guid user, IEnumerable<DateTime> hours, string zone, CancellationToken cancel = default) =>
-        store.Update(async work =>
+        store.Update(async context =>
         {
             var timeZone = TimeZones.Find(zone);
             if (timeZone is null)
@@ -77,13 +78,13 @@ public sealed class PartnerProfiles(MatchStore store)
                 return MatchOutcome.UnknownTimeZone;
             }
 
-            var own = await work.People.Find(user);
+            var own = await context.People.Find(user);
             if (own is null)
             {
                 return MatchOutcome.NotFound;
             }
 
-            var localNow = TimeZoneInfo.ConvertTime(work.Now, timeZone).DateTime;
+            var localNow = TimeZoneInfo.ConvertTime(context.Now, timeZone).DateTime;
             var upcomingHours = hours.Where(hour => hour > localNow && hour < localNow + AvailabilityHorizon).ToList();
             var row = own.Row;
             var formattedHours = upcomingHours.Order().Select(MarkedHours.FormatHour).Distinct(StringComparer.Ordinal);
@@ -91,7 +92,7 @@ public sealed class PartnerProfiles(MatchStore store)
             row.TimeZone = zone;
             if (row.IsLooking)
             {
-                row.ActiveUntil = work.Now + Matchmaker.ActiveDuration;
+                row.ActiveUntil = context.Now + Matchmaker.ActiveDuration;
             }
 
             var free = FreeTime.Of(upcomingHours, timeZone);
@@ -99,7 +100,7 @@ public sealed class PartnerProfiles(MatchStore store)
                 own.Seats.Where(seat => HasPendingInvitation(seat) && !free.Contains(seat.Match.Slot.Period));
             foreach (var seat in outdated)
             {
-                await MatchBooking.End(work, seat.Match, MatchState.Withdrawn, by: seat);
+                await MatchBooking.End(context, seat.Match, MatchState.Withdrawn, by: seat);
             }
 
             return MatchOutcome.Succeeded;
@@ -110,7 +111,7 @@ public sealed class PartnerProfiles(MatchStore store)
     {
         var key = MockSessions.CreateKey();
         return store.Update(
-            work => work.Db.Partners.Where(row => row.UserId == user)
+            context => context.Db.Partners.Where(row => row.UserId == user)
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.CalendarKey, key)),
             cancel);
     }
@@ -118,15 +119,16 @@ public sealed class PartnerProfiles(MatchStore store)
     /// <summary>Lists the agreed and completed matches for a calendar key, or returns null if it's unknown.</summary>
     public async Task<IReadOnlyList<MatchSummary>?> FindCalendar(
         string key, CancellationToken cancel = default) => await store.Read(
-        async work =>
+        async context =>
         {
-            var owners = await work.People.Read(row => row.CalendarKey == key);
+            var owners = await context.People.Read(row => row.CalendarKey == key);
             if (owners is not [var owner] || owner.Access == PartnerAccess.NoAccount)
             {
                 return null;
             }
 
-            return ListSummaries(owner, work.Now).FindAll(match => match.State is MatchState.Agreed or MatchState.Held);
+            return ListSummaries(owner, context.Now)
+                .FindAll(match => match.State is MatchState.Agreed or MatchState.Held);
         },
         cancel);
 
@@ -137,10 +139,10 @@ public sealed class PartnerProfiles(MatchStore store)
     private static bool HasPendingInvitation(MatchSeatRow seat) =>
         seat is { HasAgreed: true, Match: { State: MatchState.Proposed, Kind: MatchOrigin.Asked, Moves: 0 } };
 
-    private static async Task<string?> Validate(MatchContext work, Guid user, PartnerProfile profile)
+    private static async Task<string?> Validate(MatchContext context, Guid user, PartnerProfile profile)
     {
         // Any other result is a reason that having a profile wouldn't fix.
-        var isEligible = await work.People.GetAccessWithoutProfile(user) == PartnerAccess.NoProfile;
+        var isEligible = await context.People.GetAccessWithoutProfile(user) == PartnerAccess.NoProfile;
         if (!isEligible)
         {
             return "Matching isn't available for your account.";
@@ -161,7 +163,7 @@ public sealed class PartnerProfiles(MatchStore store)
             return "Choose a level and your role.";
         }
 
-        if (!profile.IsAdult && work.Options.Scope == PartnerScope.Everyone)
+        if (!profile.IsAdult && context.Options.Scope == PartnerScope.Everyone)
         {
             return "You have to be 18 or older.";
         }

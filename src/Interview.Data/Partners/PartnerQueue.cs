@@ -38,7 +38,7 @@ public sealed class PartnerQueue(MatchStore store, ITransactionRunner transactio
             other => FindCurrentMatch(other, now) is null && PartnerFit.CountSessions(own.Seeker, other.Seeker) > 0);
         if (match is null && QueueMatching.Offer(ToQueuedSeeker(own), others.Select(ToQueuedSeeker), now) is { } offer)
         {
-            match = await store.Update(work => Propose(work, user, offer.Partner.Id), cancel);
+            match = await store.Update(context => Propose(context, user, offer.Partner.Id), cancel);
         }
 
         return new PartnerQueueStatus(own.Row.Level, others.Count, match)
@@ -50,7 +50,7 @@ public sealed class PartnerQueue(MatchStore store, ITransactionRunner transactio
 
     /// <summary>Removes a user from the queue.</summary>
     public Task Leave(Guid user, CancellationToken cancel = default) => store.Update(
-        work => work.Db.Partners.Where(row => row.UserId == user)
+        context => context.Db.Partners.Where(row => row.UserId == user)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.InLineUntil, DateTimeOffset.UnixEpoch)),
         cancel);
 
@@ -65,20 +65,20 @@ public sealed class PartnerQueue(MatchStore store, ITransactionRunner transactio
     }
 
     /// <summary>Proposes a match if both are still available, and returns the user's open match, if any.</summary>
-    private static async Task<Guid?> Propose(MatchContext work, Guid user, Guid partner)
+    private static async Task<Guid?> Propose(MatchContext context, Guid user, Guid partner)
     {
-        if (await work.FindPair(user, partner) is not var (own, other))
+        if (await context.FindPair(user, partner) is not var (own, other))
         {
             return null;
         }
 
-        var areAvailable = IsAvailable(own, work.Now) && IsAvailable(other, work.Now);
-        if (areAvailable && QueueMatching.Offer(ToQueuedSeeker(own), [ToQueuedSeeker(other)], work.Now) is { } offer)
+        var areAvailable = IsAvailable(own, context.Now) && IsAvailable(other, context.Now);
+        if (areAvailable && QueueMatching.Offer(ToQueuedSeeker(own), [ToQueuedSeeker(other)], context.Now) is { } offer)
         {
-            return MatchBooking.Propose(work, MatchOrigin.Now, (own, other), offer.Slot, isWanted: false).Id;
+            return MatchBooking.Propose(context, MatchOrigin.Now, (own, other), offer.Slot, isWanted: false).Id;
         }
 
-        return FindCurrentMatch(own, work.Now);
+        return FindCurrentMatch(own, context.Now);
     }
 
     private static bool IsAvailable(PartnerUser person, DateTimeOffset now) =>
@@ -88,7 +88,8 @@ public sealed class PartnerQueue(MatchStore store, ITransactionRunner transactio
 
     private Task<(List<PartnerUser> Queue, DateTimeOffset Now)> LoadQueue(
         Guid user, CancellationToken cancel) => store.Read(
-        async work => (await work.People.Read(row => row.UserId == user || row.InLineUntil > work.Now), work.Now),
+        async context =>
+            (await context.People.Read(row => row.UserId == user || row.InLineUntil > context.Now), context.Now),
         cancel);
 
     private static List<Guid> ListDueMatches(List<PartnerUser> queue, DateTimeOffset now) =>
@@ -98,11 +99,11 @@ public sealed class PartnerQueue(MatchStore store, ITransactionRunner transactio
             .Select(seat => seat.MatchId),
     ];
 
-    private Task AdvanceMatches(List<Guid> ids, CancellationToken cancel) => store.Update(async work =>
+    private Task AdvanceMatches(List<Guid> ids, CancellationToken cancel) => store.Update(async context =>
     {
-        foreach (var match in await work.Matches.Where(row => ids.Contains(row.Id)).ToListAsync())
+        foreach (var match in await context.Matches.Where(row => ids.Contains(row.Id)).ToListAsync())
         {
-            await MatchTimeouts.Advance(work, match);
+            await MatchTimeouts.Advance(context, match);
         }
     }, cancel);
 

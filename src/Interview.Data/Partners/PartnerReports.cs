@@ -14,7 +14,7 @@ public sealed class PartnerReports(MatchStore store)
     /// </summary>
     public Task<MatchOutcome> Send(
         Guid user, Guid match, ReportReason reason, string text, CancellationToken cancel = default) =>
-        store.Update(user, match, async (work, seat) =>
+        store.Update(user, match, async (context, seat) =>
         {
             if (FindRefusal(seat, reason, text) is { } refusal)
             {
@@ -28,15 +28,15 @@ public sealed class PartnerReports(MatchStore store)
 
             // Pending feedback is never shown. Deleting it would reveal the report in the partner's data export.
             seat.FeedbackDueAt = null;
-            await MatchRooms.Leave(work, seat, canMiss: false);
+            await MatchRooms.Leave(context, seat, canMiss: false);
             seat.OwesInterview = false;
             return MatchOutcome.Succeeded;
         }, cancel);
 
     /// <summary>Lists the reports that no operator has read, oldest first.</summary>
     public async Task<IReadOnlyList<PartnerReport>> ListUnread(CancellationToken cancel = default) => await store.Read(
-        work => (
-            from seat in work.Db.MatchSeats
+        context => (
+            from seat in context.Db.MatchSeats
             where seat.IsReportUnread
             let about = seat.Match.Seats
                 .Where(other => other.UserId != seat.UserId).Select(other => (Guid?)other.UserId).FirstOrDefault()
@@ -45,7 +45,7 @@ public sealed class PartnerReports(MatchStore store)
                 seat.MatchId,
                 seat.UserId,
                 about,
-                work.Db.Partners.Where(row => row.UserId == about).Select(row => row.Name).FirstOrDefault(),
+                context.Db.Partners.Where(row => row.UserId == about).Select(row => row.Name).FirstOrDefault(),
                 seat.Match.StartsAt,
                 seat.Report!.Value,
                 seat.ReportText!))

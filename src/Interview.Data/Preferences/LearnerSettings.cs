@@ -61,7 +61,7 @@ public sealed record LearnerSettings
         get;
         init
         {
-            var isInRange = value is >= SpacedRepetition.LeastRetention and <= SpacedRepetition.MostRetention;
+            var isInRange = value is >= SpacedRepetition.MinRetention and <= SpacedRepetition.MaxRetention;
             if (!isInRange)
             {
                 throw new ArgumentOutOfRangeException(nameof(value), value, "Retention must be from 0.70 to 0.97.");

@@ -16,5 +16,5 @@ public enum OwnQuestionOutcome
     TooManyQuestions,
 
     /// <summary>The learner's images would exceed <see cref="OwnPictures.MaxMegabytes"/>.</summary>
-    PicturesTooLarge,
+    ImagesTooLarge,
 }

@@ -231,7 +231,7 @@ public sealed class OwnQuestions(
 
         if (!await OwnPictures.TrySave(db, user, rows.Select(row => row.Source), images, now))
         {
-            return OwnQuestionOutcome.PicturesTooLarge;
+            return OwnQuestionOutcome.ImagesTooLarge;
         }
 
         // Undoing a deletion adds the questions again, with their old IDs.

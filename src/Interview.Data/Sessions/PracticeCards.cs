@@ -99,7 +99,7 @@ public sealed class PracticeCards(ITransactionRunner transactions, TimeProvider 
 
         // A page that an earlier release saved allows retries for any kind of question, so they're accepted here.
         var isSettled = previous.Response == AttemptRow.GaveUp
-            || previous.Try >= question.MostTries
+            || previous.Try >= question.MaxTries
             || AnswerRules.IsAccepted(question, previous.ToGivenAnswer());
         if (isSettled)
         {

@@ -95,8 +95,8 @@ public sealed class QuizSessions(
         return outcome;
     }
 
-    private Task<T> SaveProgress<T>(Guid session, Func<InterviewDb, Task<T>> work, CancellationToken cancel) =>
-        saves.Run(session, SaveKind.Progress, () => transactions.Run(work, cancel));
+    private Task<T> SaveProgress<T>(Guid session, Func<InterviewDb, Task<T>> context, CancellationToken cancel) =>
+        saves.Run(session, SaveKind.Progress, () => transactions.Run(context, cancel));
 
     private async Task<SessionOutcome> MoveTo(InterviewDb db, Guid user, Guid session, int index)
     {

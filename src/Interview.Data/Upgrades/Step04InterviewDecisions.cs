@@ -34,9 +34,9 @@ internal sealed class Step04InterviewDecisions : IUpgradeStep
         foreach (var team in pending.GroupBy(stored => stored.Team))
         {
             await using var transaction = await db.Database.BeginTransactionAsync(cancel);
-            var work = new TeamContext(db, Guid.Empty, team.Key, TeamRole.Owner, Now: default);
-            await work.Lock();
-            await AssignForTeam(work, team);
+            var context = new TeamContext(db, Guid.Empty, team.Key, TeamRole.Owner, Now: default);
+            await context.Lock();
+            await AssignForTeam(context, team);
             foreach (var chunk in team.Select(stored => stored.Entry.Id).Chunk(1000))
             {
                 await db.Decisions.Where(row => chunk.Contains(row.Id))
@@ -51,19 +51,19 @@ internal sealed class Step04InterviewDecisions : IUpgradeStep
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DismissedDecision, row => row.Decision), cancel);
     }
 
-    private static async Task AssignForTeam(TeamContext work, IEnumerable<Stored> decisions)
+    private static async Task AssignForTeam(TeamContext context, IEnumerable<Stored> decisions)
     {
-        var interviews = await LoadInterviewsByRecord(work);
-        var indirectTimes = await work.Db.AuditEntries
-            .Where(entry => entry.TeamId == work.TeamId && IndirectActions.Contains(entry.Action))
+        var interviews = await LoadInterviewsByRecord(context);
+        var indirectTimes = await context.Db.AuditEntries
+            .Where(entry => entry.TeamId == context.TeamId && IndirectActions.Contains(entry.Action))
             .Select(entry => entry.At)
             .ToHashSetAsync();
         foreach (var stored in decisions.Where(stored => !indirectTimes.Contains(stored.Entry.At)))
         {
             var earlier = interviews[stored.Record.Id].Where(held => held.Row.CreatedAt <= stored.Entry.At).ToList();
-            if (earlier.Count > 0 && await FindInterview(work.Db, stored, earlier) is { } interview)
+            if (earlier.Count > 0 && await FindInterview(context.Db, stored, earlier) is { } interview)
             {
-                await Copy(work, stored, interview.Row);
+                await Copy(context, stored, interview.Row);
             }
         }
     }
@@ -72,11 +72,11 @@ internal sealed class Step04InterviewDecisions : IUpgradeStep
     /// Loads each record's own interviews, and the same person's undecided ones without a test. The person's page
     /// stored the decisions about those on a test, too.
     /// </summary>
-    private static async Task<ILookup<Guid, HeldInterview>> LoadInterviewsByRecord(TeamContext work)
+    private static async Task<ILookup<Guid, HeldInterview>> LoadInterviewsByRecord(TeamContext context)
     {
-        var db = work.Db;
+        var db = context.Db;
         var interviews = await (
-            from row in work.QueryInterviews()
+            from row in context.QueryInterviews()
             join record in db.Candidates on row.CandidateId equals record.Id
             join assessment in db.Assessments on record.AssessmentId equals assessment.Id
             select new HeldInterview(
@@ -85,7 +85,7 @@ internal sealed class Step04InterviewDecisions : IUpgradeStep
                     .Min(card => (DateTimeOffset?)card.At) ?? row.EndedAt,
                 assessment.IsInterviewOnly && !db.Decisions.Any(decision => decision.CandidateId == record.Id)))
             .ToListAsync();
-        var people = await CandidateIdentity.ListPeople(work, work.QueryTeamCandidates());
+        var people = await CandidateIdentity.ListPeople(context, context.QueryTeamCandidates());
         var unclaimed = interviews.Where(held => held.IsUnclaimed).ToLookup(held => held.Row.CandidateId);
         var shared =
             from person in people
@@ -118,18 +118,18 @@ internal sealed class Step04InterviewDecisions : IUpgradeStep
         bool IsOwn(HeldInterview held) => held.Row.CandidateId == stored.Record.Id;
     }
 
-    private static async Task Copy(TeamContext work, Stored stored, LiveInterviewRow interview)
+    private static async Task Copy(TeamContext context, Stored stored, LiveInterviewRow interview)
     {
         var entry = stored.Entry;
         var record = stored.Record;
 
         // The interview's own, later decision stands.
-        if (await work.Db.InterviewDecisions.AnyAsync(row => row.InterviewId == interview.Id && row.Id >= entry.Id))
+        if (await context.Db.InterviewDecisions.AnyAsync(row => row.InterviewId == interview.Id && row.Id >= entry.Id))
         {
             return;
         }
 
-        work.Db.InterviewDecisions.Add(new InterviewDecisionRow
+        context.Db.InterviewDecisions.Add(new InterviewDecisionRow
         {
             InterviewId = interview.Id,
             Id = entry.Id,
@@ -138,9 +138,9 @@ internal sealed class Step04InterviewDecisions : IUpgradeStep
             Reason = entry.Reason,
             At = entry.At,
         });
-        await work.Db.SaveChangesAsync();
-        work.Db.ChangeTracker.Clear();
-        var query = LiveInterviewControls.Query(work, interview);
+        await context.Db.SaveChangesAsync();
+        context.Db.ChangeTracker.Clear();
+        var query = LiveInterviewControls.Query(context, interview);
         await query.ExecuteUpdateAsync(rows => rows
             .SetProperty(row => row.Decision, entry.Decision)
             .SetProperty(row => row.HasLegacyDecision, true));

@@ -17,16 +17,16 @@ internal sealed class Step06TrackerDecisions(TimeProvider time, ILogger<Step06Tr
             .Select(row => row.TeamId).Distinct().ToListAsync(cancel);
         foreach (var team in teams)
         {
-            var work = new TeamContext(db, Guid.Empty, team, TeamRole.Owner, time.GetNow());
-            await Conversion.Run(db, log, team, () => Publish(work, cancel), cancel);
+            var context = new TeamContext(db, Guid.Empty, team, TeamRole.Owner, time.GetNow());
+            await Conversion.Run(db, log, team, () => Publish(context, cancel), cancel);
         }
     }
 
-    private static async Task Publish(TeamContext work, CancellationToken cancel)
+    private static async Task Publish(TeamContext context, CancellationToken cancel)
     {
-        var db = work.Db;
-        var since = work.Now - WebhookEvents.Retention;
-        var interviews = work.QueryInterviews().Where(row => !row.HasLegacyDecision).Select(row => row.Id);
+        var db = context.Db;
+        var since = context.Now - WebhookEvents.Retention;
+        var interviews = context.QueryInterviews().Where(row => !row.HasLegacyDecision).Select(row => row.Id);
         var decidedAt = await db.InterviewDecisions.Where(row => row.At > since && interviews.Contains(row.InterviewId))
             .GroupBy(row => row.InterviewId, (id, entries) => new { Id = id, At = entries.Max(row => row.At) })
             .ToDictionaryAsync(interview => interview.Id, interview => interview.At, cancel);
@@ -35,19 +35,20 @@ internal sealed class Step06TrackerDecisions(TimeProvider time, ILogger<Step06Tr
             return;
         }
 
-        var trackers = WebhookEndpoints.QueryWithTrackers(work).Where(row => row.Tracker != null).Select(row => row.Id);
+        var trackers = WebhookEndpoints.QueryWithTrackers(context).Where(row => row.Tracker != null)
+            .Select(row => row.Id);
         var deliveries = await db.Deliveries.Where(row => trackers.Contains(row.WebhookId))
             .Select(row => new { row.Body, row.CreatedAt })
             .ToListAsync(cancel);
         var toldAt = deliveries.ToLookup(row => WebhookEvents.ParseData(row.Body).CandidateId, row => row.CreatedAt);
-        var tracked = work.QueryTeamCandidates().Where(row => row.Tracker != null && row.NotifiedResult != null);
-        foreach (var (record, latest) in await LatestDecisions.Load(work, tracked, cancel))
+        var tracked = context.QueryTeamCandidates().Where(row => row.Tracker != null && row.NotifiedResult != null);
+        foreach (var (record, latest) in await LatestDecisions.Load(context, tracked, cancel))
         {
             var isRecent = decidedAt.TryGetValue(latest.InterviewId.GetValueOrDefault(), out var at);
             if (isRecent && !toldAt[record].Any(time => time >= at)
                 && await tracked.SingleOrDefaultAsync(row => row.Id == record, cancel) is { } candidate)
             {
-                await WebhookEvents.NotifyTracker(work.Db, WebhookEvents.CandidateDecided, candidate, work.Now);
+                await WebhookEvents.NotifyTracker(context.Db, WebhookEvents.CandidateDecided, candidate, context.Now);
             }
         }
     }

@@ -23,25 +23,25 @@ internal sealed class Step09Corrections(QuestionSnapshots snapshots, ILogger<Ste
             .ToListAsync(cancel);
         foreach (var test in tests)
         {
-            var work = new TeamContext(db, Guid.Empty, test.TeamId, TeamRole.Owner, Now: default);
-            await Conversion.Run(db, log, test.Id, () => Convert(work, test.Id, cancel), cancel);
+            var context = new TeamContext(db, Guid.Empty, test.TeamId, TeamRole.Owner, Now: default);
+            await Conversion.Run(db, log, test.Id, () => Convert(context, test.Id, cancel), cancel);
         }
     }
 
-    private async Task Convert(TeamContext work, Guid id, CancellationToken cancel)
+    private async Task Convert(TeamContext context, Guid id, CancellationToken cancel)
     {
-        await work.Lock();
-        var row = await work.QueryAssessment(id).SingleAsync(cancel);
+        await context.Lock();
+        var row = await context.QueryAssessment(id).SingleAsync(cancel);
 
         // Attempts that are still running have answers, too.
-        var sessions = GradedAttempts.QuerySessions(work.Db, id).Select(session => session.Id);
-        var test = await Format8Test.Load(work.Db, snapshots, row, sessions, cancel);
+        var sessions = GradedAttempts.QuerySessions(context.Db, id).Select(session => session.Id);
+        var test = await Format8Test.Load(context.Db, snapshots, row, sessions, cancel);
         foreach (var question in test.Questions)
         {
             var converted = question.Convert();
             if (converted != question)
             {
-                await test.SaveCorrections(work.Db, converted, cancel);
+                await test.SaveCorrections(context.Db, converted, cancel);
             }
         }
     }

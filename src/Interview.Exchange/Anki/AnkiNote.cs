@@ -78,7 +78,7 @@ internal sealed partial record AnkiNote(
             [.. item.Tags.Select(tag => BlankRegex().Replace(tag, "_"))]);
 
         string Html(string markdown) => PictureLinks.Replace(Markdown.ToHtml(markdown), address =>
-            item.Pictures.ContainsKey(address) ? AnkiPackage.NameOf(address) : address);
+            item.Pictures.ContainsKey(address) ? AnkiPackage.GetName(address) : address);
     }
 
     /// <summary>Parses a note's space-separated tags.</summary>

@@ -46,7 +46,7 @@ internal sealed class AnkiPackage
 
     /// <summary>Returns an image's file name for Anki, which keeps all of a user's media in one folder.</summary>
     /// <param name="address">Its address in the bank.</param>
-    public static string NameOf(string address) => address.TrimStart('/').Replace('/', '-');
+    public static string GetName(string address) => address.TrimStart('/').Replace('/', '-');
 
     /// <summary>Writes pictures and the list of their names.</summary>
     public static void AddPictures(ZipArchive archive, IEnumerable<KeyValuePair<string, byte[]>> pictures)
@@ -55,7 +55,7 @@ internal sealed class AnkiPackage
         foreach (var (address, bytes) in pictures.DistinctBy(picture => picture.Key, StringComparer.Ordinal))
         {
             var number = $"{names.Count}";
-            names[number] = NameOf(address);
+            names[number] = GetName(address);
             Archive.Add(archive, number, bytes);
         }
 

@@ -67,7 +67,7 @@ internal static class AnkiSchema
         ("$now", now.ToUnixTimeMilliseconds()),
         ("$conf", Configuration),
         ("$models", Models(now.ToUnixTimeSeconds())),
-        ("$decks", $"{{{DeckOf(1, "Default", now)}, {DeckOf(Deck, "Interview", now)}}}"),
+        ("$decks", $"{{{GetDeck(1, "Default", now)}, {GetDeck(Deck, "Interview", now)}}}"),
         ("$options", Options),
     ];
 
@@ -90,7 +90,7 @@ internal static class AnkiSchema
             """;
     }
 
-    private static string DeckOf(long id, string name, DateTimeOffset now) => $$"""
+    private static string GetDeck(long id, string name, DateTimeOffset now) => $$"""
         "{{id}}": {"id": {{id}}, "name": "{{name}}", "desc": "", "mod": {{now.ToUnixTimeSeconds()}}, "usn": -1,
           "conf": 1, "dyn": 0, "collapsed": false, "browserCollapsed": false, "extendNew": 10, "extendRev": 50,
           "newToday": [0, 0],

@@ -60,7 +60,7 @@ internal sealed class AnkiText(ImportCollector collector)
     }
 
     private static bool IsHeader(AnkiNote note) =>
-        note.Fields.Take(2).Select(CsvDialect.NameOf).ToList()
+        note.Fields.Take(2).Select(CsvDialect.GetName).ToList()
             is ["front", "back"] or ["question", "answer"] or ["term", "definition"];
 
     private static AnkiNote ReadNote(CsvReader table, AnkiSettings settings)

@@ -42,7 +42,7 @@ public sealed record CsvDialect(char Separator, int Start, int LinesBefore, bool
     }
 
     /// <summary>Normalizes a header cell to a lowercase column name.</summary>
-    public static string NameOf(string cell) => cell.Trim().Trim('"').Trim().ToLowerInvariant();
+    public static string GetName(string cell) => cell.Trim().Trim('"').Trim().ToLowerInvariant();
 
     /// <summary>The lines in which a header can be.</summary>
     internal static IEnumerable<string> Beginning(string text)
@@ -60,7 +60,7 @@ public sealed record CsvDialect(char Separator, int Start, int LinesBefore, bool
     /// <summary>Whether a row names the columns of our own layout.</summary>
     internal static bool IsHeader(IEnumerable<string> cells)
     {
-        var names = cells.Select(NameOf).ToHashSet(StringComparer.Ordinal);
+        var names = cells.Select(GetName).ToHashSet(StringComparer.Ordinal);
         return names.Contains(CsvRow.Kind) && names.Contains(CsvRow.Text);
     }
 }

@@ -56,7 +56,7 @@ internal sealed class CsvItems(IEnumerator<TableRow> rows, bool hasDecimalComma,
     {
         foreach (var (column, cell) in header.Cells.Index())
         {
-            var name = CsvDialect.NameOf(cell);
+            var name = CsvDialect.GetName(cell);
             _names.Add(name);
             if (name.Length == 0)
             {

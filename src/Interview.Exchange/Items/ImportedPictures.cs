@@ -66,7 +66,7 @@ internal sealed class ImportedPictures(string subject)
             ? ""
             : FileNames.Slugify(Path.GetFileNameWithoutExtension(Uri.UnescapeDataString(address)));
         var file = AppendHash(name, bytes) + extension;
-        var newAddress = PictureFile.AddressOf(subject, file);
+        var newAddress = PictureFile.GetAddress(subject, file);
         _pictures[newAddress] = (file, bytes);
         return newAddress;
     }

@@ -41,7 +41,7 @@ internal static class TableCells
 
         foreach (var text in texts)
         {
-            var next = BlockOf(text, cell);
+            var next = GetBlock(text, cell);
             if (last is not null && next != block)
             {
                 last.Data = last.Data.TrimEnd();
@@ -55,7 +55,7 @@ internal static class TableCells
         }
     }
 
-    private static INode BlockOf(INode node, INode cell)
+    private static INode GetBlock(INode node, INode cell)
     {
         var block = node.Parent!;
         while (block != cell && !IsBlock(block))

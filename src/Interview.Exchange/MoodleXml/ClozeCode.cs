@@ -21,7 +21,7 @@ internal static partial class ClozeCode
 
         // In typed answers, an asterisk is a wildcard. Drop-down choices are HTML.
         string WriteAnswer(string answer) =>
-            words.IsEmpty ? ShortAnswers.Write(Escape(answer)) : Escape(MarkupOf(answer));
+            words.IsEmpty ? ShortAnswers.Write(Escape(answer)) : Escape(GetMarkup(answer));
     });
 
     /// <summary>Returns the text with gaps in the bank's syntax, and the word list.</summary>
@@ -95,7 +95,7 @@ internal static partial class ClozeCode
 
     private static string Entity(char letter) => string.Create(CultureInfo.InvariantCulture, $"&#{(int)letter};");
 
-    private static string MarkupOf(string words) => words
+    private static string GetMarkup(string words) => words
         .Replace("&", "&amp;", StringComparison.Ordinal)
         .Replace("<", "&lt;", StringComparison.Ordinal)
         .Replace(">", "&gt;", StringComparison.Ordinal);

@@ -42,7 +42,7 @@ internal sealed class MoodleFiles(ImportedPictures pictures)
     /// <param name="text">The element of the text; null has no files.</param>
     public Func<string, string?> CreateImporter(XElement? text)
     {
-        var files = (text?.Elements("file") ?? []).ToLookup(PathOf, StringComparer.Ordinal);
+        var files = (text?.Elements("file") ?? []).ToLookup(GetPath, StringComparer.Ordinal);
         return pictures.CreateImporter(address =>
         {
             var path = address.StartsWith(Folder, StringComparison.Ordinal) ? address[Folder.Length..] : "";
@@ -57,6 +57,6 @@ internal sealed class MoodleFiles(ImportedPictures pictures)
         });
     }
 
-    private static string PathOf(XElement file) =>
+    private static string GetPath(XElement file) =>
         $"{file.Attribute("path")?.Value}{file.Attribute("name")?.Value}".TrimStart('/');
 }

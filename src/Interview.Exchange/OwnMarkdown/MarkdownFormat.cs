@@ -50,7 +50,7 @@ internal sealed partial class MarkdownFormat : IExchangeFormat
         }
 
         var entries = LimitedReader.ReadEntries(LimitedReader.AsStream(bytes));
-        var pictures = entries.Where(entry => PictureFile.MediaTypeOf(entry.Name) is not null)
+        var pictures = entries.Where(entry => PictureFile.GetMediaType(entry.Name) is not null)
             .DistinctBy(entry => entry.Name, StringComparer.Ordinal)
             .ToDictionary(entry => entry.Name, entry => entry.Bytes, StringComparer.Ordinal);
         var importPicture = collector.Album.CreateImporter(

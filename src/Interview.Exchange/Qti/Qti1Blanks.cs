@@ -41,7 +41,7 @@ internal sealed partial class Qti1Blanks(Qti1Rules rules, Action<string> lose)
     /// <summary>Returns the text with gaps in the bank's syntax, and the word list.</summary>
     public (string Html, IEnumerable<string> Words) Read(string html, IEnumerable<XElement> responses, string type)
     {
-        var blanks = responses.Select(response => BlankOf(response, type)).ToList();
+        var blanks = responses.Select(response => GetBlank(response, type)).ToList();
         var byName = blanks.ToLookup(blank => blank.Name, StringComparer.Ordinal);
         var missing = blanks.Select(blank => blank.Name).ToHashSet(StringComparer.Ordinal);
         var text = Fill(html, name =>
@@ -65,7 +65,7 @@ internal sealed partial class Qti1Blanks(Qti1Rules rules, Action<string> lose)
     }
 
     // For typed blanks, every listed word is correct, although the rules name only the first.
-    private Blank BlankOf(XElement response, string type)
+    private Blank GetBlank(XElement response, string type)
     {
         var labels = response.Descendants("response_label").ToList();
         var comparisons = labels.Attributes("scoring_algorithm").Select(attribute => attribute.Value).ToList();
@@ -82,12 +82,12 @@ internal sealed partial class Qti1Blanks(Qti1Rules rules, Action<string> lose)
         var isChosen = type == Chosen
             || labels.Attributes("answer_type").Any(attribute => attribute.Value != "openEntry");
         var best = rules.ListBest(response).ToHashSet(StringComparer.Ordinal);
-        var name = Qti1Quiz.NameOf(response);
+        var name = Qti1Quiz.GetName(response);
         return new Blank(
             name.StartsWith(Prefix, StringComparison.Ordinal) ? name[Prefix.Length..] : Words(response),
             isChosen,
             [.. labels.Select(Words)],
-            [.. labels.Where(label => !isChosen || best.Contains(Qti1Quiz.NameOf(label))).Select(Words)]);
+            [.. labels.Where(label => !isChosen || best.Contains(Qti1Quiz.GetName(label))).Select(Words)]);
     }
 
     private string Words(XElement element) => Markdown.ToPlain(Markdown.FromHtml(Qti1Text.Html(element), lose));

@@ -22,7 +22,7 @@ internal sealed class Qti1Quiz(ImportCollector collector, Func<string, bool> has
         ?.Element("fieldentry")?.Value.Trim() ?? "";
 
     /// <summary>Returns an element's <c>ident</c> attribute.</summary>
-    public static string NameOf(XElement element) => element.Attribute("ident")?.Value.Trim() ?? "";
+    public static string GetName(XElement element) => element.Attribute("ident")?.Value.Trim() ?? "";
 
     /// <summary>Imports a file's questions, and reports the skipped ones.</summary>
     /// <param name="root">The root element.</param>
@@ -36,10 +36,10 @@ internal sealed class Qti1Quiz(ImportCollector collector, Func<string, bool> has
         }
 
         var items = root.Descendants("item").ToList();
-        var byName = items.ToLookup(NameOf, StringComparer.Ordinal);
+        var byName = items.ToLookup(GetName, StringComparer.Ordinal);
         var passages = items.Select(item => Field(item, Passage)).Where(name => name.Length > 0)
             .ToHashSet(StringComparer.Ordinal);
-        foreach (var item in items.Where(item => !passages.Contains(NameOf(item))))
+        foreach (var item in items.Where(item => !passages.Contains(GetName(item))))
         {
             var isNew = MarkAsRead(item);
             if (isNew)
@@ -57,7 +57,7 @@ internal sealed class Qti1Quiz(ImportCollector collector, Func<string, bool> has
     private bool MarkAsRead(XElement item)
     {
         var reference = Field(item, "assessment_question_identifierref");
-        var origin = reference.Length > 0 ? reference : NameOf(item);
+        var origin = reference.Length > 0 ? reference : GetName(item);
         if (origin.Length == 0)
         {
             return true;
@@ -69,7 +69,7 @@ internal sealed class Qti1Quiz(ImportCollector collector, Func<string, bool> has
 
     private void NoteMissingBanks(XElement root)
     {
-        var includedBanks = root.Descendants("objectbank").Select(NameOf).ToHashSet(StringComparer.Ordinal);
+        var includedBanks = root.Descendants("objectbank").Select(GetName).ToHashSet(StringComparer.Ordinal);
         var draws =
             from element in root.Descendants()
             let bank = element.Name == "sourcebank_ref" ? element.Value : element.Attribute("sourcebank_ref")?.Value

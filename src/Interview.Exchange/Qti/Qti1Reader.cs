@@ -14,7 +14,7 @@ namespace Interview.Exchange.Qti;
 /// <param name="passage">The item with the text that this one asks about, or null.</param>
 /// <param name="keep">Imports the image at a URL, as in <see cref="ForeignHtml"/>.</param>
 internal sealed partial class Qti1Reader(
-    XElement root, XElement? passage, ImportCollector collector, Func<string, string?> keep)
+    XElement root, XElement? passage, ImportCollector collector, Func<string, string?> importImage)
 {
     // These limits bound the work: rules are compared with answers, and shared feedback is repeated for each option.
     private const int MaxElements = 10_000;
@@ -24,7 +24,7 @@ internal sealed partial class Qti1Reader(
     private readonly string _type = Field(root, "question_type");
     private readonly Qti1Rules _rules = new(root);
     private readonly ILookup<string, XElement> _feedback =
-        root.Elements("itemfeedback").ToLookup(NameOf, StringComparer.Ordinal);
+        root.Elements("itemfeedback").ToLookup(GetName, StringComparer.Ordinal);
 
     private readonly HashSet<string> _usedFeedback = [with(StringComparer.Ordinal)];
     private int _feedbackLength;
@@ -257,11 +257,11 @@ internal sealed partial class Qti1Reader(
 
     private Item ReadMatch(Item item, List<XElement> responses)
     {
-        var rows = responses.DistinctBy(NameOf, StringComparer.Ordinal).ToDictionary(
-            NameOf,
-            row => new ItemPart(Text(Qti1Text.Html(row)), Feedback: JoinFeedback($"{NameOf(row).Split('_')[^1]}_fb")),
+        var rows = responses.DistinctBy(GetName, StringComparer.Ordinal).ToDictionary(
+            GetName,
+            row => new ItemPart(Text(Qti1Text.Html(row)), Feedback: JoinFeedback($"{GetName(row).Split('_')[^1]}_fb")),
             StringComparer.Ordinal);
-        var right = responses.SelectMany(row => _rules.ListScoring(row).Select(partner => (NameOf(row), partner)));
+        var right = responses.SelectMany(row => _rules.ListScoring(row).Select(partner => (GetName(row), partner)));
         return item with
         {
             Kind = ItemKind.Match,
@@ -273,8 +273,8 @@ internal sealed partial class Qti1Reader(
 
     private Dictionary<string, ItemPart> ReadOptions(IEnumerable<XElement> responses) => responses
         .Descendants("response_label")
-        .DistinctBy(NameOf, StringComparer.Ordinal)
-        .ToDictionary(NameOf, label => new ItemPart(Text(Qti1Text.Html(label))), StringComparer.Ordinal);
+        .DistinctBy(GetName, StringComparer.Ordinal)
+        .ToDictionary(GetName, label => new ItemPart(Text(Qti1Text.Html(label))), StringComparer.Ordinal);
 
     private ImmutableArray<string> RequireBestAnswers(XElement response)
     {
@@ -315,7 +315,7 @@ internal sealed partial class Qti1Reader(
         return passageHtml + Qti1Text.Html(root.Element("presentation"), gap);
     }
 
-    private string Text(string html) => Markdown.FromHtml(html.Trim(), Warn, keep);
+    private string Text(string html) => Markdown.FromHtml(html.Trim(), Warn, importImage);
 
     // Line numbers restart in each file of a package, so the warning names the question.
     private void Warn(string what) => collector.Note(_line, $"{ImportCollector.QuoteName(Name)}: {what}");

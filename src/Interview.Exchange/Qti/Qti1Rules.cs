@@ -31,7 +31,7 @@ internal sealed class Qti1Rules
     /// <summary>Returns a response's highest-scoring answers.</summary>
     public ImmutableArray<string> ListBest(XElement response)
     {
-        var bestScore = _answers[Qti1Quiz.NameOf(response)].Select(answer => answer.Rule.Score).DefaultIfEmpty().Max();
+        var bestScore = _answers[Qti1Quiz.GetName(response)].Select(answer => answer.Rule.Score).DefaultIfEmpty().Max();
         return ListByMinScore(response, bestScore);
     }
 
@@ -43,7 +43,7 @@ internal sealed class Qti1Rules
 
     private ImmutableArray<string> ListByMinScore(XElement response, decimal minScore) =>
     [
-        .. _answers[Qti1Quiz.NameOf(response)]
+        .. _answers[Qti1Quiz.GetName(response)]
             .Where(answer => answer.Rule.Score > 0 && answer.Rule.Score >= minScore && answer.Value.Length > 0)
             .Select(answer => answer.Value)
             .Distinct(StringComparer.Ordinal),

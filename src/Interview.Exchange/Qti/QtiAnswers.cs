@@ -10,13 +10,13 @@ namespace Interview.Exchange.Qti;
 internal sealed class QtiAnswers(XElement root)
 {
     private readonly ILookup<string, XElement> _declarations =
-        All(root, "response-declaration").ToLookup(NameOf, StringComparer.Ordinal);
+        All(root, "response-declaration").ToLookup(GetName, StringComparer.Ordinal);
 
     // The comparison rules, keyed by the response that they test, or by an empty string if they name none.
     private readonly ILookup<string, XElement> _comparisons = All(root, "response-processing").Descendants()
         .Where(rule => rule.Name.LocalName
             is "qti-equal" or "qti-equal-rounded" or "qti-gt" or "qti-gte" or "qti-lt" or "qti-lte")
-        .ToLookup(rule => Find(rule, "variable") is { } answer ? NameOf(answer) : "", StringComparer.Ordinal);
+        .ToLookup(rule => Find(rule, "variable") is { } answer ? GetName(answer) : "", StringComparer.Ordinal);
 
     /// <summary>A number as XML has it.</summary>
     public static decimal ParseDecimal(string text)
@@ -75,15 +75,16 @@ internal sealed class QtiAnswers(XElement root)
 
     /// <summary>Returns the accepted range around a correct number.</summary>
     public QtiTolerance ReadTolerance(XElement gap, string right) =>
-        QtiTolerance.Read(_comparisons[ResponseOf(gap)].Concat(_comparisons[""]), ParseDecimal(right));
+        QtiTolerance.Read(_comparisons[GetResponse(gap)].Concat(_comparisons[""]), ParseDecimal(right));
 
-    private static string ResponseOf(XElement interaction) => interaction.Attribute("response-identifier")?.Value ?? "";
+    private static string GetResponse(XElement interaction) =>
+        interaction.Attribute("response-identifier")?.Value ?? "";
 
     private string? Declared(XElement interaction, string attribute) =>
         FindDeclaration(interaction)?.Attribute(attribute)?.Value;
 
     private XElement? FindDeclaration(XElement interaction) =>
-        _declarations[ResponseOf(interaction)].FirstOrDefault();
+        _declarations[GetResponse(interaction)].FirstOrDefault();
 
     private IEnumerable<string> ListCorrect(XElement interaction)
     {

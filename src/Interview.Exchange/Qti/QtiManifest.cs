@@ -29,7 +29,7 @@ internal static class QtiManifest
             .Where(element => element.Name.LocalName == "keyword")
             .Select(keyword => keyword.Value.Trim())
         let type = resource.Attribute("type")?.Value ?? ""
-        let file = FileOf(resource)
+        let file = GetFile(resource)
         let hasQuestions = QuestionTypes.Any(start => type.StartsWith(start, StringComparison.Ordinal))
             || file.EndsWith(CanvasFiles.Ending, StringComparison.Ordinal)
         select new QtiResource(
@@ -57,7 +57,7 @@ internal static class QtiManifest
 
     // The manifest, its resource list, and the resource can each set a base folder. A resource without an href uses
     // that of its first file.
-    private static string FileOf(XElement resource)
+    private static string GetFile(XElement resource)
     {
         const int Levels = 3;
         const int MaxLength = 100;

@@ -33,7 +33,7 @@ internal static class QtiNames
     public static XElement? Find(XElement parent, string name) => All(parent, name).FirstOrDefault();
 
     /// <summary>Returns an element's <c>identifier</c> attribute.</summary>
-    public static string NameOf(XElement element) => element.Attribute("identifier")?.Value ?? "";
+    public static string GetName(XElement element) => element.Attribute("identifier")?.Value ?? "";
 
     /// <summary>Returns all descendants with a QTI name.</summary>
     public static IEnumerable<XElement> All(XElement parent, string name) => parent.Descendants(Item + $"qti-{name}");

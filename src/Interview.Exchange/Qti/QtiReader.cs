@@ -23,7 +23,7 @@ internal sealed class QtiReader(XElement root, ImportCollector collector, Func<s
     private readonly string _title = root.Attribute("title")?.Value.Trim() ?? "";
     private readonly QtiAnswers _answers = new(root);
     private readonly ILookup<string, XElement> _feedback =
-        All(root, "modal-feedback").ToLookup(NameOf, StringComparer.Ordinal);
+        All(root, "modal-feedback").ToLookup(GetName, StringComparer.Ordinal);
 
     /// <summary>Imports the question, or reports why it was skipped.</summary>
     public void Read(ImmutableArray<string> tags)
@@ -102,7 +102,7 @@ internal sealed class QtiReader(XElement root, ImportCollector collector, Func<s
     // Only per-option feedback can be imported. Other feedback depends on rules.
     private void NoteLosses(XElement body, Item item)
     {
-        var choices = All(body, "simple-choice").Select(NameOf).Append(Explanation).ToHashSet(StringComparer.Ordinal);
+        var choices = All(body, "simple-choice").Select(GetName).Append(Explanation).ToHashSet(StringComparer.Ordinal);
         if (_feedback.Any(feedback => !choices.Contains(feedback.Key)) || body.Descendants().Any(IsLooseFeedback))
         {
             Warn("Feedback that isn't tied to an option was skipped.");
@@ -146,7 +146,7 @@ internal sealed class QtiReader(XElement root, ImportCollector collector, Func<s
     {
         var right = _answers.RequireAnswers(choice).ToHashSet(StringComparer.Ordinal);
         var parts = All(choice, "simple-choice").Select(option => new ItemPart(
-            ReadText(option), right.Contains(NameOf(option)), ReadOptionFeedback(option)));
+            ReadText(option), right.Contains(GetName(option)), ReadOptionFeedback(option)));
         return item with
         {
             Kind = _answers.IsSingle(choice) ? ItemKind.SingleChoice : ItemKind.MultipleChoice,
@@ -156,7 +156,8 @@ internal sealed class QtiReader(XElement root, ImportCollector collector, Func<s
 
     private string ReadOptionFeedback(XElement option)
     {
-        var texts = option.Descendants().Where(QtiHtml.IsFeedback).Select(ReadText).Append(GetFeedback(NameOf(option)));
+        var texts = option.Descendants().Where(QtiHtml.IsFeedback).Select(ReadText)
+            .Append(GetFeedback(GetName(option)));
         return string.Join("\n\n", texts.Where(text => text.Length > 0));
     }
 
@@ -239,9 +240,9 @@ internal sealed class QtiReader(XElement root, ImportCollector collector, Func<s
         var texts = new Dictionary<string, T>(StringComparer.Ordinal);
         foreach (var element in elements)
         {
-            if (!texts.TryAdd(NameOf(element), text(element)))
+            if (!texts.TryAdd(GetName(element), text(element)))
             {
-                throw new UnreadableException($"The identifier \"{NameOf(element)}\" appears twice.", _line);
+                throw new UnreadableException($"The identifier \"{GetName(element)}\" appears twice.", _line);
             }
         }
 

@@ -38,7 +38,7 @@ internal enum Reductions
     /// <summary>A container of objects, such as locks, is read immediately. It never changes afterward.</summary>
     ConstantContainers = 1 << 8,
 
-    /// <summary>States that differ only in the numbers of threads are equal. No thread asks for its identity.</summary>
+    /// <summary>States that differ only in thread IDs are equal. No thread asks for its ID.</summary>
     Symmetry = 1 << 9,
 
     /// <summary>Threads that one line starts are interchangeable. They're only ever joined all together.</summary>

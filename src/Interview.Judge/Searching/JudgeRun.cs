@@ -12,7 +12,7 @@ namespace Interview.Judge.Searching;
 /// <param name="limits">The resource limits.</param>
 internal sealed class JudgeRun(string code, Exercise? exercise, Limits limits, CancellationToken cancel)
 {
-    private const int MaxCheckLength = 2 * CodeJudge.MostBytes;
+    private const int MaxCheckLength = 2 * CodeJudge.MaxBytes;
 
     private readonly Machine _machine = new(new(limits.Work, cancel), limits.MergesSteps);
     private readonly Sources _sources = new(Clean(code), Clean(exercise?.Check ?? ""));
@@ -84,7 +84,7 @@ internal sealed class JudgeRun(string code, Exercise? exercise, Limits limits, C
         _machine.SeesThreadsEnd = !limits.MergesSteps || _sources.Mention("is_alive", "active_count", "enumerate()");
         _machine.SeesTasksBegin = !limits.MergesSteps || _sources.Mention("cancel", "running");
         modules.LoadLibrary(name => _sources.Mention(name));
-        var learner = modules.Compile(modules.Learner, Parse(Source.Code, CodeJudge.MostBytes));
+        var learner = modules.Compile(modules.Learner, Parse(Source.Code, CodeJudge.MaxBytes));
         var check = modules.Compile(modules.Check, Parse(Source.Check, MaxCheckLength));
         _machine.CallQuietly(learner.Value);
         modules.InitialMemory = _machine.Heap.Copy(_machine.Heap[_machine.Running, Thread.Memory]);

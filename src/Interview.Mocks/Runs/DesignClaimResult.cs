@@ -19,7 +19,7 @@ public sealed record DesignClaimResult(Claim Claim, Settings Design, int Tried, 
     {
         using var timeout = new CancellationTokenSource(Budget, time);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancel);
-        var found = ClaimSearch.Break(claim, design, Claim.MostRuns, stop.Token);
+        var found = ClaimSearch.Break(claim, design, Claim.MaxRuns, stop.Token);
         return new DesignClaimResult(claim, design, found.Tried, found.IsWhole, found.Counterexample?.Address);
     }
 

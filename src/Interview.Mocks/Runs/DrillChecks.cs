@@ -35,7 +35,7 @@ public static class DrillChecks
     private static string? CheckPrediction(QuestionBank bank, MockDrill drill, DrillPrediction prediction)
     {
         // An invalid link is reported where it's read.
-        if (ScenarioLink.RunOf(prediction.Run) is not { } run)
+        if (ScenarioLink.GetRun(prediction.Run) is not { } run)
         {
             return null;
         }

@@ -7,7 +7,7 @@ namespace Interview.Mocks.Sessions;
 /// <summary>Finds a session's content: its snapshot once it has started, and the bank's version until then.</summary>
 public static class MockContent
 {
-    /// <summary>The session's mock interview; null for a coding mock.</summary>
+    /// <summary>The session's mock interview; null for a timed exercise.</summary>
     public static MockInterview? FindMock(this QuestionBank bank, MockSession session) =>
         FindMock(bank, session.Mock, session.Snapshot);
 

@@ -15,7 +15,7 @@ public enum MockDocument
     /// <summary>The interviewer's own notes; the candidate never sees them.</summary>
     Private,
 
-    /// <summary>The candidate's Python, in a coding mock.</summary>
+    /// <summary>The candidate's Python, in a timed exercise.</summary>
     Code,
 
     /// <summary>The estimates again, each with the result that the candidate's page has computed.</summary>

@@ -58,7 +58,8 @@ public sealed record MockSession(
     public bool IsWithFriend => !IsAlone && Match is null;
 
     /// <summary>
-    /// Whether it's taken in steps. A coding mock isn't, and one whose partner left isn't until its candidate goes on.
+    /// Whether it's taken in steps. A timed exercise isn't, and one whose partner left isn't until its candidate goes
+    /// on.
     /// </summary>
     public bool HasSteps => FrozenReport is null && Has(MockEventKind.Planned);
 

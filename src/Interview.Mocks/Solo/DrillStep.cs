@@ -30,7 +30,8 @@ public sealed class DrillStep(StepState state)
 
     public bool IsRightOnFirstTry => Tries is [{ IsRight: true }, ..];
 
-    public bool IsOver => state.IsRevealed || Tries.Any(chosen => chosen.IsRight || IsPrediction);
+    /// <summary>Whether it takes no more tries. A prediction gets only one.</summary>
+    public bool IsOver => state.IsRevealed || (IsPrediction && !Tries.IsEmpty) || Tries.Any(chosen => chosen.IsRight);
 
     /// <summary>The option whose feedback is shown first, or null before there is any.</summary>
     public string? OpenOption

@@ -21,7 +21,7 @@ public sealed class DecisionWidgetFactory(QuestionBank bank, DecisionPrompt prom
     /// <summary>Creates a decision's run, or returns null. The situation judges it, not the scenario.</summary>
     public WidgetModel? Create(Decision decision)
     {
-        if (decision.Run is not { } shown || ScenarioLink.RunOf(shown.Link) is not { } run)
+        if (decision.Run is not { } shown || ScenarioLink.GetRun(shown.Link) is not { } run)
         {
             return null;
         }
@@ -67,7 +67,7 @@ public sealed class DecisionWidgetFactory(QuestionBank bank, DecisionPrompt prom
     private WidgetFrame? DrawSystem(ImmutableArray<int> options)
     {
         var link = prompt.GetLink(options);
-        if (ScenarioLink.RunOf(link) is not { } run)
+        if (ScenarioLink.GetRun(link) is not { } run)
         {
             return null;
         }

@@ -22,5 +22,5 @@ public static class FactFormatter
             : WithUnit(Prose.FormatNumber(number), definition);
 
     private static string WithUnit(string number, FactDefinition definition) =>
-        $"{number} {definition.UnitOf(number)}".TrimEnd();
+        $"{number} {definition.GetUnit(number)}".TrimEnd();
 }

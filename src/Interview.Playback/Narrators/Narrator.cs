@@ -40,7 +40,7 @@ public abstract class Narrator
     /// <summary>Describes a failure that's possible with these settings, but too rare for a search to try.</summary>
     public virtual string? RareFailure => null;
 
-    /// <summary>A setting that otherwise chooses the design, and its value for this design with a fault.</summary>
+    /// <summary>The setting and value that add a fault to this design, or null.</summary>
     public virtual (string Name, string Value)? FaultSetting => null;
 
     /// <summary>Whether the run's events are those of the picture, so that the page can list them.</summary>

@@ -17,7 +17,7 @@ public static class ScenarioSlots
 
     private static IReadOnlyList<Slot> ListForLink(string link)
     {
-        var run = ScenarioLink.RunOf(link);
+        var run = ScenarioLink.GetRun(link);
         if (run is null)
         {
             return [];
@@ -35,7 +35,7 @@ public static class ScenarioSlots
         }
 
         var link = situation.Link;
-        var scenarioRun = ScenarioLink.RunOf(link);
+        var scenarioRun = ScenarioLink.GetRun(link);
         if (scenarioRun is null)
         {
             yield break;

@@ -108,7 +108,7 @@ public sealed record ScenarioState
 
     /// <summary>Whether the run matches the prediction, or null if none was made.</summary>
     public bool? IsPredictionCorrect(ScenarioRun run) =>
-        PredictedValue is null ? null : GetAnswer(run).Value.IsSaidBy(PredictedValue);
+        PredictedValue is null ? null : GetAnswer(run).Value.IsMatchedBy(PredictedValue);
 
     /// <summary>The settings of the comparison run, or null.</summary>
     public Settings? ComparisonSettings =>

@@ -70,7 +70,7 @@ public sealed class WidgetDefinition
         return
         [
             .. main.Union(Scenario.Parameters).Select((parameter, index) =>
-                WidgetControl.Create(parameter, Words.NameOf(parameter)).Including(required) with
+                WidgetControl.Create(parameter, Words.GetName(parameter)).Including(required) with
                 {
                     Hue = index < main.Count ? index : null,
                     Note = FindNote(parameter),

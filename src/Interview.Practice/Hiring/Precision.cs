@@ -41,7 +41,7 @@ public sealed record Precision(double StandardError, CutScore? CutScore)
     }
 
     /// <summary>Returns 1 for a pass, -1 for a fail, 0 if too close to call, or null with no passing score.</summary>
-    internal int? SideOf(double total)
+    internal int? GetSide(double total)
     {
         if (CutScore is null)
         {

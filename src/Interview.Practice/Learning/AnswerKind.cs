@@ -1,6 +1,6 @@
 namespace Interview.Practice.Learning;
 
-/// <summary>What an answer is to, as far as that decides where it counts.</summary>
+/// <summary>The kind of question that was answered, which decides where the answer counts.</summary>
 public enum AnswerKind
 {
     /// <summary>A question that the app grades.</summary>

@@ -54,7 +54,7 @@ public sealed record SkillRecord(int Answers, DateTimeOffset LastAt, double Last
     private static MemoryState Review(MemoryState? before, PastAnswer answer, SpacedRepetition schedule)
     {
         var score = answer.WasKnown ? 1 : 0;
-        var recall = SpacedRepetition.RecallOf(score, answer.Confidence, tries: 1);
+        var recall = SpacedRepetition.GetRecall(score, answer.Confidence, tries: 1);
 
         // All of a day's answers count as given in its middle, so reviews are whole days apart.
         var reviewedAt = answer.DayBegan is { } dayBegan ? dayBegan + HalfDay : answer.At;

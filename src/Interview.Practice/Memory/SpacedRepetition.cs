@@ -8,10 +8,10 @@ namespace Interview.Practice.Memory;
 public sealed class SpacedRepetition
 {
     /// <summary>The minimum desired retention.</summary>
-    public const double LeastRetention = 0.70;
+    public const double MinRetention = 0.70;
 
     /// <summary>The maximum desired retention. Closer to 1, the review load becomes unmanageable.</summary>
-    public const double MostRetention = 0.97;
+    public const double MaxRetention = 0.97;
 
     private const int MaxIntervalDays = 36500;
 
@@ -24,8 +24,8 @@ public sealed class SpacedRepetition
     /// <exception cref="ArgumentOutOfRangeException">The retention is outside its range.</exception>
     public SpacedRepetition(FsrsParameters parameters, double desiredRetention = 0.9)
     {
-        ArgumentOutOfRangeException.ThrowIfLessThan(desiredRetention, LeastRetention);
-        ArgumentOutOfRangeException.ThrowIfGreaterThan(desiredRetention, MostRetention);
+        ArgumentOutOfRangeException.ThrowIfLessThan(desiredRetention, MinRetention);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(desiredRetention, MaxRetention);
         _model = new FsrsModel(parameters);
         _daysPerStability = _model.Interval(desiredRetention);
     }
@@ -35,7 +35,7 @@ public sealed class SpacedRepetition
     /// <param name="confidence">How sure the learner was, or null.</param>
     /// <param name="tries">The one-based attempt number. Every attempt, even a wrong one, is a separate review.</param>
     /// <exception cref="ArgumentOutOfRangeException">The score or the try is outside its range.</exception>
-    internal static Recall RecallOf(double score, Confidence? confidence, int tries)
+    internal static Recall GetRecall(double score, Confidence? confidence, int tries)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(score, 0);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(score, 1);

@@ -67,6 +67,6 @@ public readonly record struct CandidateScore(double Points, double MaxPoints)
             return Math.Round(Points, 2).CompareTo(typed);
         }
 
-        return precision.SideOf(Points + adjustment);
+        return precision.GetSide(Points + adjustment);
     }
 }

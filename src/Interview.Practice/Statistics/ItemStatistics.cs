@@ -18,8 +18,8 @@ public sealed record ItemStatistics(
     Discrimination UncheckedDiscrimination)
 {
     /// <summary>The minimum number of test takers for reporting discrimination.</summary>
-    public const int LeastForDiscrimination = 10;
+    public const int MinForDiscrimination = 10;
 
     /// <summary>The discrimination to show; null for fewer than 10 people.</summary>
-    public Discrimination? Discrimination => Count < LeastForDiscrimination ? null : UncheckedDiscrimination;
+    public Discrimination? Discrimination => Count < MinForDiscrimination ? null : UncheckedDiscrimination;
 }

@@ -133,7 +133,7 @@ public static class AnswerProof
             claim.Key,
             claim.Value,
             fact?.Value.Text,
-            fact?.Value.IsSaidBy(claim.Value) ?? false,
+            fact?.Value.IsMatchedBy(claim.Value) ?? false,
             question.Check!.Line);
 
     private static Fault CreateFault(ProvedClaim claim)

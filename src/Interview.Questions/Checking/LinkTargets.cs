@@ -154,7 +154,7 @@ internal sealed record LinkTargets(
     {
         if (PictureFile.IsBesideQuestions(path))
         {
-            return PictureFile.PathOf(content: "", path) is { } file && Content.Has(file);
+            return PictureFile.GetPath(content: "", path) is { } file && Content.Has(file);
         }
 
         return Address.IsOwnImage(path) && (WebRoot is null || File.Exists(Path.Combine(WebRoot, path[1..])));

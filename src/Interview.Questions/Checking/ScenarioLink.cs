@@ -53,7 +53,7 @@ public static class ScenarioLink
     }
 
     /// <summary>Returns the run that the linked page shows, or null if the link is invalid.</summary>
-    public static ScenarioRun? RunOf(string link)
+    public static ScenarioRun? GetRun(string link)
     {
         if (!FindProblems(link).IsEmpty)
         {

@@ -27,7 +27,7 @@ public sealed record Claim(
     Settings Breaks)
 {
     /// <summary>The maximum number of runs to search for one design.</summary>
-    public const int MostRuns = 500;
+    public const int MaxRuns = 500;
 
     /// <summary>The claim's one-based line in <c>claims.yaml</c>.</summary>
     internal int Line { get; init; }

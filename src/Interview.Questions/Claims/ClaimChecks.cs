@@ -6,7 +6,7 @@ internal static class ClaimChecks
     /// <summary>Runs both examples, and returns an error for each unexpected outcome.</summary>
     public static IEnumerable<Fault> Verify(Claim claim)
     {
-        if (ClaimSearch.Break(claim, claim.Holds, Claim.MostRuns, CancellationToken.None).Counterexample is { } found)
+        if (ClaimSearch.Break(claim, claim.Holds, Claim.MaxRuns, CancellationToken.None).Counterexample is { } found)
         {
             yield return new Fault(
                 ClaimsReader.FileName,
@@ -15,7 +15,7 @@ internal static class ClaimChecks
                 "Correct holds:, or what is varied.");
         }
 
-        if (ClaimSearch.Break(claim, claim.Breaks, Claim.MostRuns, CancellationToken.None).Counterexample is null)
+        if (ClaimSearch.Break(claim, claim.Breaks, Claim.MaxRuns, CancellationToken.None).Counterexample is null)
         {
             yield return new Fault(
                 ClaimsReader.FileName,

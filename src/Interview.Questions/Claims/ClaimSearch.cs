@@ -15,7 +15,7 @@ public sealed record ClaimSearch(Counterexample? Counterexample, int Tried, bool
     /// <summary>Searches for a counterexample to a claim, trying the mildest conditions first.</summary>
     /// <param name="design">What the candidate states, as settings of the claim's scenario.</param>
     /// <param name="budget">
-    /// The maximum number of runs, at least 0. <see cref="Claim.MostRuns"/> is always enough.
+    /// The maximum number of runs, at least 0. <see cref="Claim.MaxRuns"/> is always enough.
     /// </param>
     /// <param name="cancel">Stops the search as if the budget were exhausted.</param>
     /// <returns>The search result, which is deterministic.</returns>

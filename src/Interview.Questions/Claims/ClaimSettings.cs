@@ -42,11 +42,11 @@ internal sealed class ClaimSettings(IScenario scenario, Fields fields, FaultList
             .Where(entry => Find(entry.Key) is not null)
             .Select(entry => new VariedSetting(entry.Key, ReadValues(varied, entry, Find(entry.Key)!)))
             .ToImmutableArray();
-        if (CountRuns(settings) > Claim.MostRuns)
+        if (CountRuns(settings) > Claim.MaxRuns)
         {
             faults.Add(
                 fields.LineOf("varied"),
-                $"There are more than {Claim.MostRuns} runs to check.",
+                $"There are more than {Claim.MaxRuns} runs to check.",
                 "List fewer values.");
         }
 
@@ -125,7 +125,7 @@ internal sealed class ClaimSettings(IScenario scenario, Fields fields, FaultList
     /// <summary>Every value, the default or the smallest number first; none if there are too many.</summary>
     private static ImmutableArray<string> ListAllValues(Parameter parameter) => parameter switch
     {
-        WholeNumber number when number.Max - number.Min < Claim.MostRuns =>
+        WholeNumber number when number.Max - number.Min < Claim.MaxRuns =>
             [.. Enumerable.Range(number.Min, number.Max - number.Min + 1).Select(Text)],
         Switch { Default: true } => [Switch.On, Switch.Off],
         Switch => [Switch.Off, Switch.On],

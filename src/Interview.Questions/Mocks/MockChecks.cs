@@ -27,7 +27,7 @@ public static class MockChecks
             var name = sides[0];
             var expected = sides.ElementAtOrDefault(1) ?? "";
             var value = run.Find(name)?.Value;
-            if (value?.IsSaidBy(expected) != true)
+            if (value?.IsMatchedBy(expected) != true)
             {
                 yield return $"{link}: {name} is {value?.Text ?? "unknown"}, not {expected}.";
             }

@@ -4,11 +4,11 @@ namespace Interview.Questions.Mocks;
 
 /// <summary>A mock interview with its answers, from <c>mocks/&lt;slug&gt;.md</c>.</summary>
 /// <param name="Slug">The file name without its extension.</param>
-/// <param name="Title">What is to be designed or explained.</param>
+/// <param name="Title">The system to design, or the thing to explain.</param>
 /// <param name="Summary">One sentence for lists.</param>
 /// <param name="Also">What else people call it, for search; may be empty.</param>
 /// <param name="Rank">The one-based position in lists, or null to sort after ranked interviews.</param>
-/// <param name="IsDesign">Whether a whole system is designed; otherwise it is a short round on one subject.</param>
+/// <param name="IsDesign">Whether a whole system is designed; otherwise the candidate explains one thing.</param>
 /// <param name="Topics">The slugs of the topics that it is about, at least one.</param>
 /// <param name="Opening">What the interviewer says first.</param>
 /// <param name="Stages">The stages in order.</param>
@@ -39,7 +39,7 @@ public sealed record MockInterview(
     /// <summary>The total duration of all stages, in minutes.</summary>
     public int Minutes => Stages.Sum(stage => stage.Minutes);
 
-    /// <summary>Determines whether any what-if question runs the given scenario.</summary>
+    /// <summary>Determines whether any drill runs the given scenario.</summary>
     /// <param name="scenario">The scenario's id.</param>
     public bool Runs(string scenario) =>
         Stages.SelectMany(stage => stage.Prompts).Any(prompt => prompt.Run?.Split('?')[0] == scenario);
@@ -64,10 +64,10 @@ public sealed record MockStage(
 
 /// <summary>A question from the candidate in the first stage, or from the interviewer in later ones.</summary>
 /// <param name="Question">The question.</param>
-/// <param name="Answer">The answer, or what the run of a drill shows; null if the levels say it all.</param>
+/// <param name="Answer">The answer, or what the run of a drill shows; null if only the levels have answers.</param>
 /// <param name="Levels">What engineers of each level answer; may be empty.</param>
 /// <param name="Run">What a drill runs, such as <c>hot-key?k=10</c>; null if there's no run.</param>
-/// <param name="More">What comes after it, such as the fix for what the run shows; null if nothing does.</param>
+/// <param name="More">The text after the answer, such as a drill's fix; null if there's none.</param>
 public sealed record MockPrompt(
     string Question, RichText? Answer, ImmutableArray<LevelAnswer> Levels, string? Run, RichText? More);
 

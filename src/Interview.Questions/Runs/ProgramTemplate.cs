@@ -70,7 +70,7 @@ public sealed partial class ProgramTemplate(YamlText program, IReadOnlyDictionar
             {
                 filled.Add(new YamlText(part.Line, part.Value[start..name.Index]));
                 start = name.Index + name.Length;
-                var hasRoom = addedLength <= ProgramText.MostCharacters;
+                var hasRoom = addedLength <= ProgramText.MaxCharacters;
                 if (hasRoom && values.TryGetValue(name.Groups["name"].Value, out var value))
                 {
                     filled.AddRange(SplitLines(value));

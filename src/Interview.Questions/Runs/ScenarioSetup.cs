@@ -68,5 +68,5 @@ public sealed record ScenarioSetup(string Link) : RunSetup
     }
 
     private ScenarioRun RunScenario() =>
-        ScenarioLink.RunOf(Link) ?? throw new FormatException(ScenarioLink.FindProblems(Link)[0]);
+        ScenarioLink.GetRun(Link) ?? throw new FormatException(ScenarioLink.FindProblems(Link)[0]);
 }

@@ -14,7 +14,7 @@ public static class TryRules
     /// <param name="response">The wrong answer, as a canonical response.</param>
     /// <param name="tryNumber">The one-based number of that try.</param>
     public static bool AllowsRetry(Question question, string response, int tryNumber) =>
-        question.IsFix && tryNumber < question.MostTries && !RevealsAnswer(question, response);
+        question.IsFix && tryNumber < question.MaxTries && !RevealsAnswer(question, response);
 
     private static bool RevealsAnswer(Question question, string response)
     {

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Questions.Scripts;
 
-/// <summary>The script for a what-if question: when it applies, its expected answer, and its narration.</summary>
+/// <summary>The script for a drill: when it applies, its expected answer, and its narration.</summary>
 public sealed record MockDrill
 {
     /// <summary>The scenario and its settings, without any fix. Empty if the drill is plain text.</summary>

@@ -43,7 +43,7 @@ public sealed class MockScript
     /// <summary>The deep dives, one per prompt of the next-to-last stage.</summary>
     public ImmutableArray<DeepDive> Dives { get; init; }
 
-    /// <summary>The what-if scripts, one per prompt of the last stage.</summary>
+    /// <summary>The drills' scripts, one per prompt of the last stage.</summary>
     public ImmutableArray<MockDrill> Drills { get; init; }
 
     /// <summary>The replies to a question with no known answer. Never empty.</summary>

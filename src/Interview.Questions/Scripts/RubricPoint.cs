@@ -17,7 +17,7 @@ public sealed record RubricPoint(int Stage, int Number, string Text)
     /// <summary>The IDs of the clarifying questions, any one of which satisfies the point.</summary>
     public ImmutableArray<string> Intents { get; init; } = [];
 
-    /// <summary>The part of a what-if answer that satisfies the point, or null if none does.</summary>
+    /// <summary>The part of a drill's answer that satisfies the point, or null if none does.</summary>
     public DrillPart? Drills { get; init; }
 
     /// <summary>The deep dive that it belongs to, from 0; null if it belongs to the whole stage.</summary>

@@ -91,7 +91,7 @@ internal sealed class MomentReader(string link, MarkdownBody body, FaultList fau
 
     // These two are static, so that a moment doesn't keep the parsed file alive.
     private static Lazy<EventNames?> NamesIn(string link) =>
-        new(() => ScenarioLink.RunOf(link) is { } run ? new EventNames(run.Trace) : null);
+        new(() => ScenarioLink.GetRun(link) is { } run ? new EventNames(run.Trace) : null);
 
     private static Lazy<int?> ResolveLazily(EventPointer pointer, Lazy<EventNames?> names) =>
         new(() => names.Value is { } known ? pointer.Resolve(known) : null);

@@ -48,7 +48,7 @@ internal static class StoryChecks
         var faults = new FaultList(read.File.Path);
         foreach (var situation in read.Situations)
         {
-            if (ScenarioLink.RunOf(situation.Link) is not { } run)
+            if (ScenarioLink.GetRun(situation.Link) is not { } run)
             {
                 continue;
             }
@@ -156,7 +156,7 @@ internal static class StoryChecks
         if (read.Fact?.Split('=', 2) is [var fact, var expected])
         {
             var value = run.Find(fact)?.Value;
-            if (value is null || !value.IsSaidBy(expected))
+            if (value is null || !value.IsMatchedBy(expected))
             {
                 yield return $"{name}: {fact} is {value?.Text ?? "unknown"}, not {expected}.";
             }

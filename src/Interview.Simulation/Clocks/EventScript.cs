@@ -105,12 +105,12 @@ public sealed class EventScript
         return sendIndexes[0];
     }
 
-    private Queue<int> QueueEventsOf(int process) =>
+    private Queue<int> GetQueueEvents(int process) =>
         new(Enumerable.Range(0, Events.Length).Where(index => Events[index].Process == process));
 
     private List<int> SortCausally(IReadOnlyList<(ScriptEvent Event, int Position)> parsedEvents)
     {
-        var waiting = Enumerable.Range(0, Processes.Length).Select(QueueEventsOf).ToArray();
+        var waiting = Enumerable.Range(0, Processes.Length).Select(GetQueueEvents).ToArray();
         var order = new List<int>();
         var done = new bool[Events.Length];
         while (order.Count < Events.Length)

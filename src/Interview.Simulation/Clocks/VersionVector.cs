@@ -57,7 +57,7 @@ internal sealed record VersionVector
     public bool Knows(Dot dot) => dot.Counter <= this[dot.Node];
 
     /// <summary>Determines whether this vector is before, after, equal to, or concurrent with another.</summary>
-    public Causality Compare(VersionVector other) => (other.KnowsAllOf(this), KnowsAllOf(other)) switch
+    public Causality Compare(VersionVector other) => (other.GetKnowsAll(this), GetKnowsAll(other)) switch
     {
         (true, true) => Causality.Equal,
         (true, false) => Causality.Before,
@@ -78,5 +78,5 @@ internal sealed record VersionVector
         return "{" + string.Join(", ", entries) + "}";
     }
 
-    private bool KnowsAllOf(VersionVector other) => other.Counts.All(entry => this[entry.Key] >= entry.Value);
+    private bool GetKnowsAll(VersionVector other) => other.Counts.All(entry => this[entry.Key] >= entry.Value);
 }

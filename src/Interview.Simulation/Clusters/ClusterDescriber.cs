@@ -16,7 +16,7 @@ internal sealed class ClusterDescriber<TState, TMessage>(INode<TState, TMessage>
     /// <summary>A lazy cache of process names, which long traces look up often.</summary>
     private readonly string?[] _laneNames = new string?[options.Processes];
 
-    public static TraceEventKind KindOf(ClusterActionKind kind) => kind switch
+    public static TraceEventKind GetKind(ClusterActionKind kind) => kind switch
     {
         ClusterActionKind.Drop => TraceEventKind.Drop,
         ClusterActionKind.Crash => TraceEventKind.Crash,
@@ -67,7 +67,7 @@ internal sealed class ClusterDescriber<TState, TMessage>(INode<TState, TMessage>
         {
             // A message is lost on its way from its sender.
             Lane = action.Kind == ClusterActionKind.Drop ? action.Other : action.Process,
-            Kind = KindOf(action.Kind),
+            Kind = GetKind(action.Kind),
         };
 
     private string DescribeFault(ClusterActionKind kind, int process) => kind switch
@@ -117,7 +117,7 @@ internal sealed class ClusterDescriber<TState, TMessage>(INode<TState, TMessage>
             return "It would exceed the search's bounds.";
         }
 
-        var input = reactions.InputOf(state, action);
+        var input = reactions.GetInput(state, action);
         return Node.WhyIgnored(action.Process, state.NodeParts[action.Process].Value, input)
             ?? $"{Lane(action.Process)} would ignore it.";
     }

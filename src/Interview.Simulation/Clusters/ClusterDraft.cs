@@ -22,7 +22,7 @@ internal sealed class ClusterDraft<TState, TMessage>(INode<TState, TMessage> nod
     public void Clear(Sequence<TState> nodes, ClientHistory history)
     {
         _messages.Load([]);
-        _nodes = Array.ConvertAll([.. nodes.Items], PartOf);
+        _nodes = Array.ConvertAll([.. nodes.Items], GetPart);
         _history = _historyCache.Intern(history, history.Digest);
         _surroundings = null;
         Surroundings = new();
@@ -104,7 +104,7 @@ internal sealed class ClusterDraft<TState, TMessage>(INode<TState, TMessage> nod
     public void Send(int from, int to, in TMessage message) => _messages.Send(CreateEnvelope(from, to, message));
 
     /// <summary>Converts a process's new state and effects into reusable state parts.</summary>
-    public Reaction<TState, TMessage> ReactionOf(
+    public Reaction<TState, TMessage> GetReaction(
         int process, Part<TState>? before, in TState after, Effects<TMessage> effects, bool isWithoutEffect)
     {
         var sent = new Part<Envelope<TMessage>>[effects.SentSpan.Length];
@@ -114,7 +114,7 @@ internal sealed class ClusterDraft<TState, TMessage>(INode<TState, TMessage> nod
         }
 
         return new(
-            before, PartOf(after), sent, [.. effects.TimerSpan], [.. effects.ClientSpan], isWithoutEffect);
+            before, GetPart(after), sent, [.. effects.TimerSpan], [.. effects.ClientSpan], isWithoutEffect);
     }
 
     public ClusterState<TState, TMessage> Finish()
@@ -128,7 +128,7 @@ internal sealed class ClusterDraft<TState, TMessage>(INode<TState, TMessage> nod
         return new(_nodes, messages, _history!, _surroundings);
     }
 
-    public Part<TState> PartOf(TState state)
+    public Part<TState> GetPart(TState state)
     {
         var digest = new Fingerprint();
         node.AddTo(state, digest);

@@ -65,7 +65,7 @@ internal sealed class ClusterNarrator<TState, TMessage> : INarrator<ClusterState
                 break;
             default:
                 _writer.AddEvent(
-                    process, ClusterDescriber<TState, TMessage>.KindOf(action.Kind), _describer.Name(before, action));
+                    process, ClusterDescriber<TState, TMessage>.GetKind(action.Kind), _describer.Name(before, action));
                 break;
         }
 

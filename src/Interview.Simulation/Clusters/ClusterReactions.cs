@@ -13,7 +13,7 @@ internal sealed class ClusterReactions<TState, TMessage>(INode<TState, TMessage>
         after = state.NodeParts[action.Process].Value;
         if (action.Kind is ClusterActionKind.Deliver or ClusterActionKind.FireTimer)
         {
-            after = node.On(action.Process, after, InputOf(state, action), effects);
+            after = node.On(action.Process, after, GetInput(state, action), effects);
             return true;
         }
 
@@ -27,7 +27,7 @@ internal sealed class ClusterReactions<TState, TMessage>(INode<TState, TMessage>
     }
 
     /// <summary>Converts a delivery or timer action to the target process's input.</summary>
-    public Input<TMessage> InputOf(ClusterState<TState, TMessage> state, ClusterAction action)
+    public Input<TMessage> GetInput(ClusterState<TState, TMessage> state, ClusterAction action)
     {
         var clock = state.ClockJumps.Count == 0 ? 0 : state.ClockJumps[action.Process] * options.JumpMicroseconds;
         if (action.Kind == ClusterActionKind.FireTimer)

@@ -36,7 +36,7 @@ internal sealed class ClusterSymmetry<TState, TMessage>
         _system = system;
         _draft = draft;
         _renumberings = Renumbering.All(system.Options.Processes, first, count);
-        _nodes = new(_renumberings, (state, renumbering) => draft.PartOf(node.Renumbered(state, renumbering.Numbers)));
+        _nodes = new(_renumberings, (state, renumbering) => draft.GetPart(node.Renumbered(state, renumbering.Numbers)));
         _messages = new(_renumberings, (sent, renumbering) =>
         {
             var numbers = renumbering.Numbers;
@@ -88,7 +88,7 @@ internal sealed class ClusterSymmetry<TState, TMessage>
     }
 
     private Part<TState> ProcessAt(ClusterState<TState, TMessage> state, int renumbering, int number) =>
-        _nodes.Of(state.NodeParts[_renumberings[renumbering].OldOf(number)], renumbering);
+        _nodes.Of(state.NodeParts[_renumberings[renumbering].GetOld(number)], renumbering);
 
     private ClusterState<TState, TMessage> Renumber(ClusterState<TState, TMessage> state, int renumbering)
     {
@@ -100,8 +100,8 @@ internal sealed class ClusterSymmetry<TState, TMessage>
         return _draft.Build(
             [.. Enumerable.Range(0, state.NodeParts.Length).Select(number => ProcessAt(state, renumbering, number))],
             Array.ConvertAll(state.MessageParts, message => _messages.Of(message, renumbering)),
-            _renumberings[renumbering].HistoryOf(state.History),
-            _renumberings[renumbering].SurroundingsOf(state.SurroundingsPart.Value));
+            _renumberings[renumbering].GetHistory(state.History),
+            _renumberings[renumbering].GetSurroundings(state.SurroundingsPart.Value));
     }
 
     /// <summary>Throws unless swapping two processes gives the same states before a step as after it.</summary>
@@ -119,7 +119,7 @@ internal sealed class ClusterSymmetry<TState, TMessage>
             var swappedAfter = successors.Select(successor => Renumber(successor, renumbering));
             if (swappedBefore is null || !swappedBefore.SetEquals(swappedAfter))
             {
-                var first = Enumerable.Range(0, swap.Numbers.Length).First(number => swap.OldOf(number) != number);
+                var first = Enumerable.Range(0, swap.Numbers.Length).First(number => swap.GetOld(number) != number);
                 throw new InvalidOperationException(
                     $"Processes {first} and {first + 1} aren't interchangeable: swapping them changes what can happen "
                     + "next. Either their code or their faults differ, or Renumbered misses a process number.");

@@ -217,7 +217,7 @@ public sealed class ClusterSystem<TState, TMessage>
         _draft.Surroundings = new() { Faults = Options.Faults };
         for (var i = 0; i < Options.Processes; i++)
         {
-            _draft.Apply(i, _draft.ReactionOf(i, before: null, states[i], effects[i], isWithoutEffect: false));
+            _draft.Apply(i, _draft.GetReaction(i, before: null, states[i], effects[i], isWithoutEffect: false));
         }
 
         return _draft.Finish();

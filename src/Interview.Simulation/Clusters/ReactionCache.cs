@@ -44,7 +44,7 @@ internal sealed class ReactionCache<TState, TMessage>(
         _effects.Clear();
         reactions.React(state, action, _effects, out var after);
         var isWithoutEffect = reactions.IsWithoutEffect(state, action, after, _effects);
-        var reaction = draft.ReactionOf(action.Process, before, after, _effects, isWithoutEffect);
+        var reaction = draft.GetReaction(action.Process, before, after, _effects, isWithoutEffect);
         _cache[key] = reaction;
         _bytes += reaction.After.Bytes + reaction.Sent.Sum(sent => (long)sent.Bytes);
         return reaction;

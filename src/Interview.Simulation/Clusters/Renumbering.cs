@@ -29,11 +29,11 @@ internal sealed class Renumbering
     }
 
     /// <summary>Returns the original index of the process with a given new index.</summary>
-    public int OldOf(int number) => _oldIndexes[number];
+    public int GetOld(int number) => _oldIndexes[number];
 
-    public ClientHistory HistoryOf(ClientHistory history) => new([.. Permute(history.Clients).Select(PermuteSeen)]);
+    public ClientHistory GetHistory(ClientHistory history) => new([.. Permute(history.Clients).Select(PermuteSeen)]);
 
-    public Surroundings SurroundingsOf(Surroundings surroundings) => surroundings with
+    public Surroundings GetSurroundings(Surroundings surroundings) => surroundings with
     {
         Timers =
         [
@@ -68,7 +68,7 @@ internal sealed class Renumbering
         [.. operations.Select(operation => operation with { Seen = Permute(operation.Seen) })];
 
     private Cuts Permute(Cuts cuts) =>
-        cuts.IsNone ? cuts : Cuts.Where(_newIndexes.Length, (from, to) => cuts.IsCut(OldOf(from), OldOf(to)));
+        cuts.IsNone ? cuts : Cuts.Where(_newIndexes.Length, (from, to) => cuts.IsCut(GetOld(from), GetOld(to)));
 
     private Sequence<T> Permute<T>(Sequence<T> byProcess) => [.. _oldIndexes.Select(process => byProcess[process])];
 

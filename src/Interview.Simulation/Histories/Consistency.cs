@@ -6,12 +6,12 @@ namespace Interview.Simulation.Histories;
 public static class Consistency
 {
     /// <summary>The default maximum number of states that a check explores.</summary>
-    public const long UsualMostStates = 1_000_000;
+    public const long DefaultMaxStates = 1_000_000;
 
     /// <summary>Checks whether every operation appears to take effect atomically between its call and return.</summary>
     /// <param name="model">The sequential specification of one object.</param>
     /// <param name="history">The operations, in any order. At equal times a call counts as before a return.</param>
-    /// <param name="mostStates">
+    /// <param name="maxStates">
     /// The maximum states to explore. Minimizing a violation gets a separate budget of the same size.
     /// </param>
     /// <param name="cancel">Ends the check with an <see cref="OperationCanceledException"/>.</param>
@@ -23,17 +23,17 @@ public static class Consistency
     public static ConsistencyResult Linearizable<TState, TOperation, TResult>(
         ISequentialModel<TState, TOperation, TResult> model,
         IReadOnlyList<Operation<TOperation, TResult>> history,
-        long mostStates = UsualMostStates,
+        long maxStates = DefaultMaxStates,
         CancellationToken cancel = default)
         where TState : IEquatable<TState>
         where TResult : IEquatable<TResult> =>
-        Linearizable(model, history, _ => string.Empty, mostStates, cancel);
+        Linearizable(model, history, _ => string.Empty, maxStates, cancel);
 
     /// <summary>Checks a multi-object history for linearizability, one object at a time.</summary>
     /// <param name="model">The sequential specification of one object.</param>
     /// <param name="history">The operations, in any order.</param>
     /// <param name="objectOf">Returns the name of the object that an operation targets.</param>
-    /// <param name="mostStates">The maximum states to explore, across all objects.</param>
+    /// <param name="maxStates">The maximum states to explore, across all objects.</param>
     /// <param name="cancel">Ends the check with an <see cref="OperationCanceledException"/>.</param>
     /// <typeparam name="TState">The state type of one object.</typeparam>
     /// <typeparam name="TOperation">The request type.</typeparam>
@@ -46,14 +46,14 @@ public static class Consistency
         ISequentialModel<TState, TOperation, TResult> model,
         IReadOnlyList<Operation<TOperation, TResult>> history,
         Func<TOperation, string> objectOf,
-        long mostStates = UsualMostStates,
+        long maxStates = DefaultMaxStates,
         CancellationToken cancel = default)
         where TState : IEquatable<TState>
         where TResult : IEquatable<TResult>
     {
-        ArgumentOutOfRangeException.ThrowIfLessThan(mostStates, 1);
+        ArgumentOutOfRangeException.ThrowIfLessThan(maxStates, 1);
         var check = new HistoryCheck<TState, TOperation, TResult>(model, history, new RealTimeOrder());
-        return check.Run(objectOf, new StateBudget(mostStates, cancel), new StateBudget(mostStates, cancel));
+        return check.Run(objectOf, new StateBudget(maxStates, cancel), new StateBudget(maxStates, cancel));
     }
 
     /// <summary>
@@ -65,7 +65,7 @@ public static class Consistency
     /// <param name="history">
     /// The operations. A client's operations are ordered if one returned before the other was called.
     /// </param>
-    /// <param name="mostStates">
+    /// <param name="maxStates">
     /// The maximum states to explore. Minimizing a violation gets a separate budget of the same size.
     /// </param>
     /// <param name="cancel">Ends the check with an <see cref="OperationCanceledException"/>.</param>
@@ -80,14 +80,14 @@ public static class Consistency
     public static ConsistencyResult Sequential<TState, TOperation, TResult>(
         ISequentialModel<TState, TOperation, TResult> model,
         IReadOnlyList<Operation<TOperation, TResult>> history,
-        long mostStates = UsualMostStates,
+        long maxStates = DefaultMaxStates,
         CancellationToken cancel = default)
         where TState : IEquatable<TState>
         where TResult : IEquatable<TResult>
     {
-        ArgumentOutOfRangeException.ThrowIfLessThan(mostStates, 1);
+        ArgumentOutOfRangeException.ThrowIfLessThan(maxStates, 1);
         var check = new HistoryCheck<TState, TOperation, TResult>(model, history, new ClientOrder());
-        return check.Run(_ => string.Empty, new StateBudget(mostStates, cancel), new StateBudget(mostStates, cancel));
+        return check.Run(_ => string.Empty, new StateBudget(maxStates, cancel), new StateBudget(maxStates, cancel));
     }
 
     /// <summary>Finds isolation anomalies in transactions that append to and read lists.</summary>

@@ -83,11 +83,11 @@ internal sealed class DoneOperations
         Flip(operation);
     }
 
-    private bool Has(int operation) => (_words[WordOf(operation)] & MaskOf(operation)) != 0;
+    private bool Has(int operation) => (_words[GetWord(operation)] & GetMask(operation)) != 0;
 
-    private void Flip(int operation) => _words[WordOf(operation)] ^= MaskOf(operation);
+    private void Flip(int operation) => _words[GetWord(operation)] ^= GetMask(operation);
 
-    private int WordOf(int operation) => 1 + (_bitOf[operation] / BitsInWord);
+    private int GetWord(int operation) => 1 + (_bitOf[operation] / BitsInWord);
 
-    private ulong MaskOf(int operation) => 1UL << (_bitOf[operation] % BitsInWord);
+    private ulong GetMask(int operation) => 1UL << (_bitOf[operation] % BitsInWord);
 }

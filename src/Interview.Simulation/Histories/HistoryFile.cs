@@ -57,7 +57,7 @@ public sealed partial record HistoryFile(
         var lines = Lines(text, times);
         try
         {
-            var defaultInitial = GetKeywordRegex().IsMatch(text) ? InitialOf(lines) : "0";
+            var defaultInitial = GetKeywordRegex().IsMatch(text) ? GetInitial(lines) : "0";
             return Of(lines, initial ?? defaultInitial) with { Notation = times.Notation };
         }
         catch (FormatException error)
@@ -67,19 +67,19 @@ public sealed partial record HistoryFile(
     }
 
     /// <summary>Checks whether the history is linearizable. See <see cref="Consistency"/>.</summary>
-    /// <param name="mostStates">The maximum states to explore, across all objects.</param>
+    /// <param name="maxStates">The maximum states to explore, across all objects.</param>
     /// <param name="cancel">Ends the check with an <see cref="OperationCanceledException"/>.</param>
     /// <exception cref="ArgumentOutOfRangeException">The state limit is less than 1.</exception>
     public ConsistencyResult Linearizable(
-        long mostStates = Consistency.UsualMostStates, CancellationToken cancel = default)
+        long maxStates = Consistency.DefaultMaxStates, CancellationToken cancel = default)
     {
         return Kind switch
         {
-            ObjectKind.Counter => Check(new CounterModel(), mostStates, cancel),
-            ObjectKind.List => Check(new ListModel(), mostStates, cancel),
-            ObjectKind.Queue => Check(new QueueModel(), mostStates, cancel),
-            ObjectKind.Text => Check(new TextModel(), mostStates, cancel),
-            _ => Check(new RegisterModel(Initial), mostStates, cancel),
+            ObjectKind.Counter => Check(new CounterModel(), maxStates, cancel),
+            ObjectKind.List => Check(new ListModel(), maxStates, cancel),
+            ObjectKind.Queue => Check(new QueueModel(), maxStates, cancel),
+            ObjectKind.Text => Check(new TextModel(), maxStates, cancel),
+            _ => Check(new RegisterModel(Initial), maxStates, cancel),
         };
     }
 
@@ -91,7 +91,7 @@ public sealed partial record HistoryFile(
     /// Formats a time in this history's notation: an integer, or ISO 8601 (in UTC if the input had offsets).
     /// </summary>
     /// <param name="time">An operation's call or return time.</param>
-    public string TimeOf(long time) => HistoryTimes.Write(time, Notation);
+    public string GetTime(long time) => HistoryTimes.Write(time, Notation);
 
     /// <summary>Formats an operation as one line of text, in this history's time notation.</summary>
     /// <param name="operation">One of its operations.</param>
@@ -104,7 +104,7 @@ public sealed partial record HistoryFile(
     private static partial Regex GetKeywordRegex();
 
     /// <summary>Infers the initial value from reads of unwritten values, preferring 0.</summary>
-    private static string InitialOf(ImmutableArray<Operation<Request, string>> operations) =>
+    private static string GetInitial(ImmutableArray<Operation<Request, string>> operations) =>
         Absent.Insert(0, "0").FirstOrDefault(value => IsReadButNeverWritten(operations, value), "0");
 
     private static bool IsReadButNeverWritten(ImmutableArray<Operation<Request, string>> operations, string value)
@@ -177,7 +177,7 @@ public sealed partial record HistoryFile(
         long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out _);
 
     private ConsistencyResult Check<TState>(
-        ISequentialModel<TState, Request, string> model, long mostStates, CancellationToken cancel)
+        ISequentialModel<TState, Request, string> model, long maxStates, CancellationToken cancel)
         where TState : IEquatable<TState> =>
-        Consistency.Linearizable(model, Operations, request => request.Key, mostStates, cancel);
+        Consistency.Linearizable(model, Operations, request => request.Key, maxStates, cancel);
 }

@@ -16,14 +16,14 @@ public sealed class TwoPhaseCommit
         INarrated<TwoPhaseState, TwoPhaseAction>
 {
     /// <summary>The maximum number of resource managers.</summary>
-    public const int MostManagers = 15;
+    public const int MaxManagers = 15;
 
     /// <summary>Creates a model with the given number of resource managers.</summary>
-    /// <param name="managers">How many resource managers, from 1 to <see cref="MostManagers"/>.</param>
+    /// <param name="managers">How many resource managers, from 1 to <see cref="MaxManagers"/>.</param>
     /// <exception cref="ArgumentOutOfRangeException">The value is out of range.</exception>
     public TwoPhaseCommit(int managers)
     {
-        Managers = Required.Within(managers, 1, MostManagers);
+        Managers = Required.Within(managers, 1, MaxManagers);
     }
 
     /// <summary>The number of resource managers.</summary>
@@ -67,7 +67,7 @@ public sealed class TwoPhaseCommit
                 into.Add(new(TwoPhaseActionKind.ReceivePrepared, manager));
             }
 
-            if (state.StatusOf(manager) == ManagerStatus.Working)
+            if (state.GetStatus(manager) == ManagerStatus.Working)
             {
                 into.Add(new(TwoPhaseActionKind.Prepare, manager));
                 into.Add(new(TwoPhaseActionKind.ChooseAbort, manager));
@@ -155,7 +155,7 @@ public sealed class TwoPhaseCommit
         var count = 0;
         for (var manager = 0; manager < Managers; manager++)
         {
-            if (state.StatusOf(manager) == status)
+            if (state.GetStatus(manager) == status)
             {
                 count++;
             }

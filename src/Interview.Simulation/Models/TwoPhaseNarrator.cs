@@ -19,7 +19,7 @@ internal sealed class TwoPhaseNarrator : INarrator<TwoPhaseState, TwoPhaseAction
         [
             new Lane("TM", "transaction manager"),
             .. Enumerable.Range(0, managers)
-                .Select(manager => new Lane(TwoPhaseText.NameOf(manager), "resource manager")),
+                .Select(manager => new Lane(TwoPhaseText.GetName(manager), "resource manager")),
         ]);
     }
 
@@ -57,7 +57,7 @@ internal sealed class TwoPhaseNarrator : INarrator<TwoPhaseState, TwoPhaseAction
 
     private static StateChange Change(TwoPhaseState after, int manager) => new(
         "state",
-        after.StatusOf(manager) switch
+        after.GetStatus(manager) switch
         {
             ManagerStatus.Working => "working",
             ManagerStatus.Prepared => "prepared",

@@ -35,7 +35,7 @@ public readonly record struct TwoPhaseState
 
     /// <summary>Returns a resource manager's status.</summary>
     /// <param name="manager">The resource manager's zero-based index.</param>
-    public ManagerStatus StatusOf(int manager) => (ManagerStatus)((_bits >> (manager * BitsEach)) & StatusMask);
+    public ManagerStatus GetStatus(int manager) => (ManagerStatus)((_bits >> (manager * BitsEach)) & StatusMask);
 
     /// <summary>Whether a resource manager ever sent its message Prepared.</summary>
     /// <param name="manager">The resource manager's zero-based index.</param>

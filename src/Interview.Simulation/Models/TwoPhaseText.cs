@@ -7,7 +7,7 @@ internal static class TwoPhaseText
 {
     public static string Name(TwoPhaseAction action)
     {
-        var manager = NameOf(action.Manager);
+        var manager = GetName(action.Manager);
         return action.Kind switch
         {
             TwoPhaseActionKind.DecideCommit => "TM decides to commit",
@@ -30,21 +30,21 @@ internal static class TwoPhaseText
         }
         else if (FindMissingVote(state, managers) is { } missing)
         {
-            into.Add(new("TM decides to commit", $"TM has not received Prepared from {NameOf(missing)}."));
+            into.Add(new("TM decides to commit", $"TM has not received Prepared from {GetName(missing)}."));
         }
 
         for (var manager = 0; manager < managers; manager++)
         {
-            if (state.StatusOf(manager) == ManagerStatus.Prepared)
+            if (state.GetStatus(manager) == ManagerStatus.Prepared)
             {
                 into.Add(new(
-                    $"{NameOf(manager)} aborts on its own",
-                    $"{NameOf(manager)} has voted yes: only TM's decision can release it."));
+                    $"{GetName(manager)} aborts on its own",
+                    $"{GetName(manager)} has voted yes: only TM's decision can release it."));
             }
         }
     }
 
-    public static string NameOf(int manager) => $"RM{manager + 1}";
+    public static string GetName(int manager) => $"RM{manager + 1}";
 
     private static int? FindMissingVote(TwoPhaseState state, int managers)
     {

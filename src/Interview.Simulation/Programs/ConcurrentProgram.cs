@@ -53,7 +53,7 @@ public sealed class ConcurrentProgram
         }
 
         _rowMasks = [.. variables.Select(variable => GetMask(variable.SharesRow))];
-        Locals = [.. threads.Select(ProgramRules.LocalsOf)];
+        Locals = [.. threads.Select(ProgramRules.GetLocals)];
     }
 
     /// <summary>The shared variables and their initial values.</summary>

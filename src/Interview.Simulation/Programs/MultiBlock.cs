@@ -23,7 +23,11 @@ internal sealed class MultiBlock(LineReader line, int at, Sequence<(int Id, bool
 
         if (source.Statement is KeyStatement command)
         {
-            _queuedLocals.UnionWith([LocalNames.RowCount, command.Target ?? ""]);
+            _queuedLocals.Add(LocalNames.RowCount);
+            if (command.Target is { } target)
+            {
+                _queuedLocals.Add(target);
+            }
         }
     }
 }

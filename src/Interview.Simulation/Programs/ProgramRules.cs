@@ -24,7 +24,7 @@ public static class ProgramRules
 
     internal static ProgramFault? FirstFault(ConcurrentProgram program) => Faults(program).FirstOrDefault();
 
-    internal static ImmutableArray<string> LocalsOf(ThreadProgram thread) =>
+    internal static ImmutableArray<string> GetLocals(ThreadProgram thread) =>
     [
         .. thread.Steps.SelectMany(step => step.Statements)
             .SelectMany(statement => new[] { statement.Target, statement.SetsRowCount ? LocalNames.RowCount : null })

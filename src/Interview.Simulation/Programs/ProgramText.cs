@@ -24,7 +24,7 @@ namespace Interview.Simulation.Programs;
 public static class ProgramText
 {
     /// <summary>The maximum length of a program, in characters.</summary>
-    public const int MostCharacters = 4_000;
+    public const int MaxCharacters = 4_000;
 
     /// <summary>Parses a program from source text.</summary>
     /// <param name="text">The program; at most 4,000 characters.</param>
@@ -33,9 +33,9 @@ public static class ProgramText
     /// </exception>
     public static ConcurrentProgram Parse(string text)
     {
-        if (text.Length > MostCharacters)
+        if (text.Length > MaxCharacters)
         {
-            throw new FormatException($"A program can have at most {MostCharacters} characters, not {text.Length}.");
+            throw new FormatException($"A program can have at most {MaxCharacters} characters, not {text.Length}.");
         }
 
         return ProgramParser.Parse(text);

@@ -10,14 +10,14 @@ internal static class RetryPath
     {
         var all = thread.Steps.SelectMany(step => step.Statements).ToImmutableArray();
         var end = IndexOf(all, swap);
-        return all[StartOf(all, end, swap)..end];
+        return all[GetStart(all, end, swap)..end];
     }
 
     /// <summary>Returns the location of the read that a failed compare-and-set retries from.</summary>
-    public static (int Step, int Statement) PlaceOf(ThreadProgram thread, CompareAndSet swap)
+    public static (int Step, int Statement) GetPlace(ThreadProgram thread, CompareAndSet swap)
     {
         var all = thread.Steps.SelectMany(step => step.Statements).ToImmutableArray();
-        var start = StartOf(all, IndexOf(all, swap), swap);
+        var start = GetStart(all, IndexOf(all, swap), swap);
         var step = 0;
         while (start >= thread.Steps[step].Statements.Length)
         {
@@ -40,7 +40,7 @@ internal static class RetryPath
         return index;
     }
 
-    private static int StartOf(ImmutableArray<Statement> all, int end, CompareAndSet swap)
+    private static int GetStart(ImmutableArray<Statement> all, int end, CompareAndSet swap)
     {
         if (swap.Resends)
         {

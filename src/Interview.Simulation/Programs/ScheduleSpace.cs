@@ -57,14 +57,14 @@ public sealed partial class ScheduleSpace
 
     /// <summary>Counts a program's runs, within a state limit.</summary>
     /// <param name="system">The program.</param>
-    /// <param name="mostStates">The maximum states to visit; from 1 to 10,000,000.</param>
+    /// <param name="maxStates">The maximum states to visit; from 1 to 10,000,000.</param>
     /// <param name="cancel">Ends the count early, with the counts unknown.</param>
     /// <returns>The result, which has no counts if the limit was reached or the count was canceled.</returns>
     /// <exception cref="ArgumentOutOfRangeException">The budget is outside its range.</exception>
     public static ScheduleCount Count(
-        ProgramSystem system, int mostStates = 200_000, CancellationToken cancel = default)
+        ProgramSystem system, int maxStates = 200_000, CancellationToken cancel = default)
     {
-        var visit = new ScheduleVisit(system, Required.Within(mostStates, 1, 10_000_000), cancel);
+        var visit = new ScheduleVisit(system, Required.Within(maxStates, 1, 10_000_000), cancel);
         return visit.Nodes() is { } nodes
             ? new ScheduleCount(new ScheduleSpace(system, nodes), nodes.Length)
             : new ScheduleCount(Space: null, visit.Visited);

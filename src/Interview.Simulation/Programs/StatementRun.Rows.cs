@@ -146,7 +146,7 @@ internal sealed partial class StatementRun
         var retries = swap.MaxRetries is null ? threadState.Retries : threadState.Retries + 1;
         if (counting != Counting.Schedules)
         {
-            var (step, at) = RetryPath.PlaceOf(program.Threads[thread], swap);
+            var (step, at) = RetryPath.GetPlace(program.Threads[thread], swap);
             var rewound = threadState with { Next = step, Statement = at, Retries = retries };
             var action = swap.Resends ? "sends it again" : "goes back to read again";
             return new(state.With(thread, rewound), Describe($"{lossText}, and {action}"), HasJumped: true);

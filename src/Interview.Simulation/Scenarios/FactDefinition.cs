@@ -9,7 +9,7 @@ public sealed record FactDefinition(string Name, string Label, string Meaning, s
 {
     /// <summary>Returns the unit to display after a number: singular for <c>1</c>, plural otherwise.</summary>
     /// <param name="number">The formatted number.</param>
-    public string UnitOf(string number)
+    public string GetUnit(string number)
     {
         // Symbols such as "s" and "MB/s" may end in an s, but aren't plurals.
         var isSymbol = Unit.Length <= 2 || Unit.Contains('/', StringComparison.Ordinal);

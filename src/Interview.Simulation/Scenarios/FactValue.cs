@@ -20,7 +20,7 @@ public abstract record FactValue
     /// isn't accepted for "rarely". Midpoints round away from 0. Words are case-insensitive. The rules are
     /// culture-invariant.
     /// </remarks>
-    public abstract bool IsSaidBy(string text);
+    public abstract bool IsMatchedBy(string text);
 }
 
 /// <summary>A fact value that is an integer, such as a count.</summary>
@@ -30,7 +30,7 @@ public sealed record WholeValue(int Number) : FactValue
     public override string Text => Number.ToString(CultureInfo.InvariantCulture);
 
     /// <inheritdoc/>
-    public override bool IsSaidBy(string text) => NumberText.Read(text)?.Matches(Fraction.Of(Number, 1)) == true;
+    public override bool IsMatchedBy(string text) => NumberText.Read(text)?.Matches(Fraction.Of(Number, 1)) == true;
 }
 
 /// <summary>A fact value that is an exact share or ratio.</summary>
@@ -40,7 +40,7 @@ public sealed record FractionValue(Fraction Number) : FactValue
     public override string Text => Number.ToString();
 
     /// <inheritdoc/>
-    public override bool IsSaidBy(string text) => NumberText.Read(text)?.Matches(Number) == true;
+    public override bool IsMatchedBy(string text) => NumberText.Read(text)?.Matches(Number) == true;
 }
 
 /// <summary>A floating-point fact value, for numbers that aren't exact fractions, such as 1 - 1/e.</summary>
@@ -72,7 +72,7 @@ public sealed record DecimalValue(double Number, int Digits) : FactValue
     private Fraction Exact => Fraction.Near(Number, SignificantDigits);
 
     /// <inheritdoc/>
-    public override bool IsSaidBy(string text) => NumberText.Read(text)?.Matches(Exact) == true;
+    public override bool IsMatchedBy(string text) => NumberText.Read(text)?.Matches(Exact) == true;
 
     private static Fraction Rounded(Fraction number, int digits) =>
         Fraction.Of(number.Rounded(digits), BigInteger.Pow(10, digits));
@@ -85,7 +85,7 @@ public sealed record YesNoValue(bool IsYes) : FactValue
     public override string Text => IsYes ? "yes" : "no";
 
     /// <inheritdoc/>
-    public override bool IsSaidBy(string text) => text.Trim().Equals(Text, StringComparison.OrdinalIgnoreCase);
+    public override bool IsMatchedBy(string text) => text.Trim().Equals(Text, StringComparison.OrdinalIgnoreCase);
 }
 
 /// <summary>A textual fact value: one of several named outcomes, or the reason that there is no number.</summary>
@@ -97,7 +97,7 @@ public sealed record WordValue(string Word) : FactValue
 
     /// <inheritdoc/>
     /// <remarks>"For ever" matches "forever", because earlier versions spelled it that way.</remarks>
-    public override bool IsSaidBy(string text) =>
+    public override bool IsMatchedBy(string text) =>
         Normalize(text.Trim()).Equals(Normalize(Word), StringComparison.OrdinalIgnoreCase);
 
     private static string Normalize(string words) =>

@@ -9,7 +9,7 @@ namespace Interview.Simulation.Scenarios;
 public sealed record NearestSettings(Settings? Settings, ImmutableArray<SettingChange> Changes, int Tried)
 {
     /// <summary>The default maximum number of scenario runs in a search.</summary>
-    public const int UsualBudget = 400;
+    public const int DefaultMaxRuns = 400;
 
     /// <summary>Any seed will do: no fact depends on it.</summary>
     private const ulong Seed = 1;
@@ -20,9 +20,9 @@ public sealed record NearestSettings(Settings? Settings, ImmutableArray<SettingC
     /// </summary>
     /// <param name="settings">The starting settings, which aren't tried themselves.</param>
     /// <param name="fact">The name of one of the scenario's facts.</param>
-    /// <param name="said">The target value, in a form that <see cref="FactValue.IsSaidBy"/> accepts.</param>
+    /// <param name="said">The target value, in a form that <see cref="FactValue.IsMatchedBy"/> accepts.</param>
     /// <param name="cancel">Stops the search, which then reports no match.</param>
-    /// <param name="mostRuns">The maximum number of runs, at least 0.</param>
+    /// <param name="maxRuns">The maximum number of runs, at least 0.</param>
     /// <returns>The nearest settings found. The result is deterministic.</returns>
     /// <exception cref="ArgumentException">There is no such fact, or the budget is out of range.</exception>
     /// <remarks>
@@ -34,21 +34,21 @@ public sealed record NearestSettings(Settings? Settings, ImmutableArray<SettingC
         IScenario scenario,
         Settings settings,
         string fact,
-        string said,
+        string answer,
         CancellationToken cancel,
-        int mostRuns = UsualBudget)
+        int maxRuns = DefaultMaxRuns)
     {
-        Required.Within(mostRuns, 0, int.MaxValue);
+        Required.Within(maxRuns, 0, int.MaxValue);
         if (!scenario.Facts.Any(known => string.Equals(known.Name, fact, StringComparison.Ordinal)))
         {
             throw new ArgumentException($"The scenario {scenario.Id} has no fact \"{fact}\".", nameof(fact));
         }
 
-        var words = WordsOf(scenario, fact);
+        var words = ListWordAnswers(scenario, fact);
         var tried = 0;
         foreach (var (other, changes) in new SettingsNearby(scenario, settings).Nearest())
         {
-            if (tried == mostRuns || cancel.IsCancellationRequested)
+            if (tried == maxRuns || cancel.IsCancellationRequested)
             {
                 break;
             }
@@ -56,7 +56,7 @@ public sealed record NearestSettings(Settings? Settings, ImmutableArray<SettingC
             tried++;
             var value = scenario.Run(other, Seed).Find(fact)!.Value;
             var isAnswer = value is not WordValue word || words.Contains(word.Word);
-            if (value.IsSaidBy(said) && isAnswer)
+            if (value.IsMatchedBy(answer) && isAnswer)
             {
                 return new(other, changes, tried);
             }
@@ -66,7 +66,7 @@ public sealed record NearestSettings(Settings? Settings, ImmutableArray<SettingC
     }
 
     /// <summary>Returns a fact's valid textual answers. Any other text explains why there is no number.</summary>
-    private static HashSet<string> WordsOf(IScenario scenario, string fact) =>
+    private static HashSet<string> ListWordAnswers(IScenario scenario, string fact) =>
         scenario.Predictions
             .Where(prediction => string.Equals(prediction.Fact, fact, StringComparison.Ordinal))
             .SelectMany(prediction => prediction.Choices)

@@ -12,7 +12,7 @@ public sealed class SettingWords(IReadOnlyDictionary<string, string> words)
     public static SettingWords None { get; } = new(ImmutableDictionary<string, string>.Empty);
 
     /// <summary>Returns a parameter's display name, falling back to its label.</summary>
-    public string NameOf(Parameter parameter) => words.GetValueOrDefault(parameter.Name, parameter.Label);
+    public string GetName(Parameter parameter) => words.GetValueOrDefault(parameter.Name, parameter.Label);
 
     /// <summary>Returns the display text for a parameter's value, which is "yes" or "no" for a switch.</summary>
     /// <param name="value">The value, in query string form.</param>
@@ -28,7 +28,7 @@ public sealed class SettingWords(IReadOnlyDictionary<string, string> words)
 
     /// <summary>Formats a setting and its value for display, such as "Replicas: 3".</summary>
     /// <param name="value">The value, in query string form.</param>
-    public string Describe(Parameter parameter, string value) => $"{NameOf(parameter)}: {ValueOf(parameter, value)}";
+    public string Describe(Parameter parameter, string value) => $"{GetName(parameter)}: {ValueOf(parameter, value)}";
 
     /// <summary>Parses settings, and reports any corrected values using these display names.</summary>
     /// <param name="given">Parameter names and values, in query string form.</param>

@@ -142,7 +142,7 @@ internal sealed class SettingsReader(IScenario scenario, SettingWords? words)
         return values[0];
     }
 
-    private string GetDisplayName(string name) => words is null ? name : $"“{words.NameOf(Find(name))}”";
+    private string GetDisplayName(string name) => words is null ? name : $"“{words.GetName(Find(name))}”";
 
     private string DescribeFirstValue(string name) => words is null ? Quote(_given[name]) : "the first value";
 

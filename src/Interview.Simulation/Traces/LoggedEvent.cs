@@ -8,5 +8,5 @@ namespace Interview.Simulation.Traces;
 internal sealed record LoggedEvent(int Line, string Host, IReadOnlyList<(string Host, int Time)> Clock, string Text)
 {
     /// <summary>Returns the clock's entry for a process, or 0 if it has none.</summary>
-    public int TimeOf(string host) => Clock.FirstOrDefault(entry => entry.Host == host).Time;
+    public int GetTime(string host) => Clock.FirstOrDefault(entry => entry.Host == host).Time;
 }

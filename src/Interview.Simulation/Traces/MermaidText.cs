@@ -44,7 +44,7 @@ public static class MermaidText
             case TraceEventKind.Receive or TraceEventKind.Drop when happened.Cause is { } cause:
                 var sent = trace.Events[cause];
                 var arrow = happened.Kind == TraceEventKind.Drop ? "-x" : "->>";
-                var message = MessageOf(trace, sent, happened);
+                var message = GetMessage(trace, sent, happened);
                 yield return string.Create(
                     CultureInfo.InvariantCulture, $"L{sent.Lane}{arrow}{lane}: {Escape(message ?? sent.Text)}");
                 if (message is null)
@@ -63,7 +63,7 @@ public static class MermaidText
         sendIndex + 1 < trace.Events.Length && trace.Events[sendIndex + 1].Cause == sendIndex;
 
     /// <summary>Returns the message name, or null if the receive event says more than a labeled arrow would.</summary>
-    private static string? MessageOf(Trace trace, TraceEvent sent, TraceEvent arrival)
+    private static string? GetMessage(Trace trace, TraceEvent sent, TraceEvent arrival)
     {
         var from = trace.Lanes[sent.Lane].Id;
         var to = trace.Lanes[arrival.Lane].Id;

@@ -137,7 +137,7 @@ public sealed class ShiVizLog
             at = start;
             var lineCount = match.ValueSpan.TrimEnd('\n').Count('\n') + 1;
             matchedLines.UnionWith(Enumerable.Range(line, lineCount));
-            events.Add(EventOf(match, line));
+            events.Add(GetEvent(match, line));
         }
 
         var skipped = text.Split('\n').Index()
@@ -148,7 +148,7 @@ public sealed class ShiVizLog
         return (events, skipped);
     }
 
-    private static LoggedEvent EventOf(Match match, int line)
+    private static LoggedEvent GetEvent(Match match, int line)
     {
         var host = match.Groups["host"].Value.Trim();
         var clock = match.Groups["clock"];

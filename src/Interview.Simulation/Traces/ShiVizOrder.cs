@@ -11,7 +11,7 @@ internal static class ShiVizOrder
         Check(logged, hosts);
         var lanes = hosts.Index().ToDictionary(host => host.Item, host => host.Index, StringComparer.Ordinal);
         var stampedEvents = logged
-            .Select((entry, index) => new Stamped(entry, index, lanes[entry.Host], StampOf(entry, lanes)))
+            .Select((entry, index) => new Stamped(entry, index, lanes[entry.Host], GetStamp(entry, lanes)))
             .ToArray();
         var order = Sort(stampedEvents, hosts.Length);
         var byLane = order.Index().ToLookup(item => item.Item.Lane, item => item.Index);
@@ -33,7 +33,7 @@ internal static class ShiVizOrder
         return sendIndexes.Contains(index) ? TraceEventKind.Send : TraceEventKind.Local;
     }
 
-    private static ImmutableArray<int> StampOf(LoggedEvent entry, Dictionary<string, int> lanes)
+    private static ImmutableArray<int> GetStamp(LoggedEvent entry, Dictionary<string, int> lanes)
     {
         var stamp = new int[lanes.Count];
         foreach (var (host, time) in entry.Clock)
@@ -47,11 +47,11 @@ internal static class ShiVizOrder
     private static void Check(List<LoggedEvent> logged, string[] hosts)
     {
         var times = hosts.ToDictionary(host => host, _ => 0, StringComparer.Ordinal);
-        foreach (var entry in logged.OrderBy(entry => entry.TimeOf(entry.Host)))
+        foreach (var entry in logged.OrderBy(entry => entry.GetTime(entry.Host)))
         {
             times[entry.Host]++;
             var expected = times[entry.Host];
-            var actual = entry.TimeOf(entry.Host);
+            var actual = entry.GetTime(entry.Host);
             if (actual != expected)
             {
                 throw ShiVizReader.Fault(

@@ -163,8 +163,8 @@ public abstract class AssessedCodeTests(Database database)
         var (team, exercise) = (await TestTeam.Create(database), Read(CodeSamples.Exercise));
         Assert.Equal(
             TeamOutcome.Succeeded, await database.TeamQuestions.Save(team.Curator, team.Id, exercise, Learner.Cancel));
-        foreach (var (by, step) in new[] { (team.Curator, TeamQuestionStep.SentToReview), (team.Reviewer,
-            TeamQuestionStep.Published) })
+        foreach (var (by, step) in new[] { (team.Curator, ReviewStep.SentToReview), (team.Reviewer,
+            ReviewStep.Published) })
         {
             await database.TeamQuestions.ApplyStep(
                 by, team.Id, exercise.Id, exercise.ContentHash, step, "", Learner.Cancel);

@@ -131,7 +131,7 @@ internal sealed class TeamThings
         var item = database.Own.Parse(id, $"{id}: A question").Question!;
         await database.TeamQuestions.Save(team.Curator, team.Id, item, Learner.Cancel);
         await database.TeamQuestions.ApplyStep(
-            team.Curator, team.Id, id, item.ContentHash, TeamQuestionStep.SentToReview, "", Learner.Cancel);
+            team.Curator, team.Id, id, item.ContentHash, ReviewStep.SentToReview, "", Learner.Cancel);
         return item;
     }
 
@@ -231,7 +231,7 @@ internal sealed class TeamThings
         "isWanted" or "isShown" or "isArchived" => true,
         "to" => null,
         "role" => TeamRole.Reviewer,
-        "step" => TeamQuestionStep.Commented,
+        "step" => ReviewStep.Commented,
         "decision" => Decision.Advance,
         "terms" => _terms,
         "first" => new FirstAssessment(TestTeam.Draft(new FixedPart(_asked.Id)), _terms),

@@ -116,9 +116,9 @@ internal sealed class TestTeam
     public async Task Approves(Question question)
     {
         await Database.TeamQuestions.ApplyStep(
-            Curator, Id, question.Id, question.ContentHash, TeamQuestionStep.SentToReview, "", Learner.Cancel);
+            Curator, Id, question.Id, question.ContentHash, ReviewStep.SentToReview, "", Learner.Cancel);
         Assert.Equal(TeamOutcome.Succeeded, await Database.TeamQuestions.ApplyStep(
-            Reviewer, Id, question.Id, question.ContentHash, TeamQuestionStep.Published, "", Learner.Cancel));
+            Reviewer, Id, question.Id, question.ContentHash, ReviewStep.Published, "", Learner.Cancel));
 
         // IDs are time-ordered.
         Database.Clock.Advance(TimeSpan.FromMilliseconds(1));

@@ -129,7 +129,7 @@ public abstract class OwnQuestionTests(Database database)
             OwnQuestionOutcome.Succeeded,
             await Own.Add(visitor, questions[..1], Files(("a.png", Most)), Learner.Cancel));
         Assert.Equal(
-            OwnQuestionOutcome.PicturesTooLarge,
+            OwnQuestionOutcome.ImagesTooLarge,
             await Own.Add(visitor, questions[1..], Files(("b.png", 1)), Learner.Cancel));
         Assert.Equal(questions[..1], await Own.ListForUser(visitor, Learner.Cancel));
         await database.SignIn(owner, visitor);

@@ -57,7 +57,7 @@ public sealed class RollingRestartTests(Site site) : IAsyncLifetime
         var answer = circuit.Send(Learner.Pick, Cancel);
         await Until(async () => await IsWaiting());
         var stop = node.Stop();
-        await Until(async () => await StatusOf(node.Address) == HttpStatusCode.ServiceUnavailable);
+        await Until(async () => await GetStatus(node.Address) == HttpStatusCode.ServiceUnavailable);
 
         var next = await visitor.StartQuiz("exam", Cancel);
         await using (await Circuit.Open(next, visitor, "onchange", Cancel))
@@ -91,7 +91,7 @@ public sealed class RollingRestartTests(Site site) : IAsyncLifetime
         return (long)(await locks.ExecuteScalarAsync(Cancel))! > 0;
     }
 
-    private static async Task<HttpStatusCode> StatusOf(Uri node)
+    private static async Task<HttpStatusCode> GetStatus(Uri node)
     {
         using var client = new HttpClient { BaseAddress = node };
         using var answer = await client.GetAsync("/healthz/ready", Cancel);

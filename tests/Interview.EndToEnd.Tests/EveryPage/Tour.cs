@@ -180,7 +180,7 @@ internal sealed partial class Tour(IServiceProvider services)
         var exercise = GetService<QuestionBank>().Exercises[0];
         var coding = await mocks.Create(_owner, exercise.Id, InterviewLevel.Senior, 30, partner: null, Cancel);
         await Note(coding, MockEventKind.Started);
-        Assert.Null(await GetService<CodingMocks>().Submit(_owner, coding, exercise.Mistakes[0].Code, Cancel));
+        Assert.Null(await GetService<TimedExercises>().Submit(_owner, coding, exercise.Mistakes[0].Code, Cancel));
         _samples["/mock/sessions/{}"] = [$"/mock/sessions/{running}", $"/mock/sessions/{coding}"];
         _samples["/mock/sessions/{}/run"] = [$"/mock/sessions/{over}/run"];
         _samples["/mock/sessions/{}/report"] = [$"/mock/sessions/{over}/report", $"/mock/sessions/{coding}/report"];

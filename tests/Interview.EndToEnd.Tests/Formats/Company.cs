@@ -241,10 +241,10 @@ internal sealed class Company(IServiceProvider services)
         var hash = read.Question.ContentHash;
         Assert.Equal(
             TeamOutcome.Succeeded,
-            await questionStore.ApplyStep(author, team, id, hash, TeamQuestionStep.SentToReview, "", Cancel));
+            await questionStore.ApplyStep(author, team, id, hash, ReviewStep.SentToReview, "", Cancel));
         Assert.Equal(
             TeamOutcome.Succeeded,
-            await questionStore.ApplyStep(reader, team, id, hash, TeamQuestionStep.Published, "", Cancel));
+            await questionStore.ApplyStep(reader, team, id, hash, ReviewStep.Published, "", Cancel));
 
         // Otherwise, sets would need approval, too.
         await GetService<TeamStore>().RequireApproval(author, team, isWanted: false, Cancel);

@@ -16,7 +16,7 @@ public sealed class CutScoreTests
         Assert.Equal(.152753, line.Error, 1e-6);
         Assert.Equal(1.23149, precision.Margin, 1e-5);
         Assert.Equal(1.71945, precision.MinDifference, 1e-5);
-        Assert.Equal([1, 0, 0, -1], new[] { 4, 3, 1, .8 }.Select(precision.SideOf));
+        Assert.Equal([1, 0, 0, -1], new[] { 4, 3, 1, .8 }.Select(precision.GetSide));
     }
 
     [Fact]
@@ -77,6 +77,6 @@ public sealed class CutScoreTests
     {
         var test = TestStatistics.Of(highest, marks);
         var precision = Precision.Compute(highest, test.Reliability, CutScore.Compute(highest, estimates));
-        return (test, precision, [.. marks.Select(person => precision.SideOf(person.Sum()))]);
+        return (test, precision, [.. marks.Select(person => precision.GetSide(person.Sum()))]);
     }
 }

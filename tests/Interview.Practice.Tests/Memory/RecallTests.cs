@@ -14,5 +14,5 @@ public sealed class RecallTests
     [InlineData(.75, Confidence.High, 1, Recall.Again)]
     public void An_answer_says_how_well_it_was_remembered(
         double score, Confidence? confidence, int tries, Recall recall) =>
-        Assert.Equal(recall, SpacedRepetition.RecallOf(score, confidence, tries));
+        Assert.Equal(recall, SpacedRepetition.GetRecall(score, confidence, tries));
 }

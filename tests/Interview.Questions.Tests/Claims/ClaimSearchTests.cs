@@ -50,7 +50,7 @@ public sealed class ClaimSearchTests
         var claim = Find(id);
 
         var search = ClaimSearch.Break(
-            claim, claim.Breaks, Claim.MostRuns, TestContext.Current.CancellationToken);
+            claim, claim.Breaks, Claim.MaxRuns, TestContext.Current.CancellationToken);
 
         var (scenario, settings) = ScenarioLink.Read(address);
         Assert.Equal(($"{scenario.Id}?{settings.Query}", tried), (search.Counterexample?.Address, search.Tried));
@@ -76,7 +76,7 @@ public sealed class ClaimSearchTests
 
         Assert.Equal(
             new ClaimSearch(Counterexample: null, runs, IsWhole: true),
-            ClaimSearch.Break(claim, claim.Holds, Claim.MostRuns, TestContext.Current.CancellationToken));
+            ClaimSearch.Break(claim, claim.Holds, Claim.MaxRuns, TestContext.Current.CancellationToken));
     }
 
     [Fact]

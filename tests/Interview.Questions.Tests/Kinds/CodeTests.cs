@@ -78,7 +78,7 @@ public sealed class CodeTests : IDisposable
     }
 
     [Fact]
-    public void Unknown_is_neither_right_nor_wrong() => Assert.Null(CodeQuestion.ScoreOf(Verdict.Unknown));
+    public void Unknown_is_neither_right_nor_wrong() => Assert.Null(CodeQuestion.GetScore(Verdict.Unknown));
 
     [Fact]
     public void No_mistake_is_named_if_two_fail_alike()

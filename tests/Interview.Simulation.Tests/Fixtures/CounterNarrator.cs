@@ -9,7 +9,7 @@ internal sealed class CounterNarrator(SharedCounter system) : INarrator<CounterS
     private readonly TraceBuilder _trace = new(
     [
         .. Enumerable.Range(0, system.Initial.Threads.Length)
-            .Select(thread => new Lane(SharedCounter.NameOf(thread), "thread")),
+            .Select(thread => new Lane(SharedCounter.GetName(thread), "thread")),
     ]);
 
     private readonly Property<CounterState> _promise = system.CountsEveryThread;

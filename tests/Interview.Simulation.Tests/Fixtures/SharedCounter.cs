@@ -12,7 +12,7 @@ public abstract class SharedCounter
         INarrated<CounterState, CounterAction>
 {
     /// <summary>The maximum number of threads.</summary>
-    public const int MostThreads = 8;
+    public const int MaxThreads = 8;
 
     private readonly ImmutableArray<CounterStep> _program;
     private readonly int _stepsThroughWrite;
@@ -21,7 +21,7 @@ public abstract class SharedCounter
     {
         _program = program;
         _stepsThroughWrite = program.IndexOf(CounterStep.Write) + 1;
-        Initial = new(0, [.. new CounterThread[Required.Within(threads, 1, MostThreads)]]);
+        Initial = new(0, [.. new CounterThread[Required.Within(threads, 1, MaxThreads)]]);
     }
 
     /// <inheritdoc/>
@@ -81,10 +81,10 @@ public abstract class SharedCounter
     /// <inheritdoc/>
     public string Name(in CounterState state, in CounterAction action) => action.Step switch
     {
-        CounterStep.Lock => $"{NameOf(action.Thread)} takes the lock",
-        CounterStep.Read => $"{NameOf(action.Thread)} reads {state.Counter}",
-        CounterStep.Write => $"{NameOf(action.Thread)} writes {state.Threads[action.Thread].Seen + 1}",
-        _ => $"{NameOf(action.Thread)} frees the lock",
+        CounterStep.Lock => $"{GetName(action.Thread)} takes the lock",
+        CounterStep.Read => $"{GetName(action.Thread)} reads {state.Counter}",
+        CounterStep.Write => $"{GetName(action.Thread)} writes {state.Threads[action.Thread].Seen + 1}",
+        _ => $"{GetName(action.Thread)} frees the lock",
     };
 
     /// <inheritdoc/>
@@ -94,7 +94,7 @@ public abstract class SharedCounter
         {
             if (NextOf(state, thread) == CounterStep.Lock && HolderIn(state) is { } holder)
             {
-                into.Add(new($"{NameOf(thread)} takes the lock", $"{NameOf(holder)} holds it."));
+                into.Add(new($"{GetName(thread)} takes the lock", $"{GetName(holder)} holds it."));
             }
         }
     }
@@ -102,7 +102,7 @@ public abstract class SharedCounter
     /// <inheritdoc/>
     public INarrator<CounterState, CounterAction> Narrate() => new CounterNarrator(this);
 
-    internal static string NameOf(int thread) => $"T{thread + 1}";
+    internal static string GetName(int thread) => $"T{thread + 1}";
 
     /// <summary>How many threads have written.</summary>
     internal int Written(CounterState state) => state.Threads.Count(thread => thread.StepsDone >= _stepsThroughWrite);

@@ -10,9 +10,9 @@ internal static class Checker
     public static ConsistencyResult Linearizable<TState>(
         ISequentialModel<TState, Request, string> model,
         IReadOnlyList<Operation<Request, string>> history,
-        long mostStates = Consistency.UsualMostStates)
+        long maxStates = Consistency.DefaultMaxStates)
         where TState : IEquatable<TState> =>
-        Consistency.Linearizable(model, history, mostStates, Cancel);
+        Consistency.Linearizable(model, history, maxStates, Cancel);
 
     public static ConsistencyResult LinearizableByKey<TState>(
         ISequentialModel<TState, Request, string> model, IReadOnlyList<Operation<Request, string>> history)
@@ -22,7 +22,7 @@ internal static class Checker
     public static ConsistencyResult Sequential<TState>(
         ISequentialModel<TState, Request, string> model,
         IReadOnlyList<Operation<Request, string>> history,
-        long mostStates = Consistency.UsualMostStates)
+        long maxStates = Consistency.DefaultMaxStates)
         where TState : IEquatable<TState> =>
-        Consistency.Sequential(model, history, mostStates, Cancel);
+        Consistency.Sequential(model, history, maxStates, Cancel);
 }

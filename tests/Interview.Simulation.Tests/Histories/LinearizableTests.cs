@@ -79,12 +79,12 @@ public sealed class LinearizableTests
         var history = HistoryText.Read(string.Join(
             '\n', Enumerable.Range(1, 12).Select(i => $"C{i} 0..9 add c {i}").Append("R 0..9 read c -> 1000")));
 
-        var result = Checker.Linearizable(new CounterModel(), history, mostStates: 500);
+        var result = Checker.Linearizable(new CounterModel(), history, maxStates: 500);
 
         Assert.Equal(Outcome.Unknown, result.Outcome);
         Assert.Equal(500, result.States);
         Assert.Throws<ArgumentOutOfRangeException>(
-            () => Checker.Linearizable(new CounterModel(), history, mostStates: 0));
+            () => Checker.Linearizable(new CounterModel(), history, maxStates: 0));
         Assert.Throws<OperationCanceledException>(
             () => Consistency.Linearizable(new CounterModel(), history, cancel: new CancellationToken(canceled: true)));
     }

@@ -91,7 +91,7 @@ public sealed class LongHistoryTests
                     ? one
                     : Operation.Unknown<Request, string>($"{i}", -1000, one.Input)),
             ],
-            mostStates: 20_000).Outcome;
+            maxStates: 20_000).Outcome;
 
     /// <summary>Operations that take effect in their order and overlap; reads in the middle are wrong.</summary>
     private static Operation<Request, string>[] Drawn(Xoshiro256 random)

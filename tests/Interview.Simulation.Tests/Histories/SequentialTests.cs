@@ -45,7 +45,7 @@ public sealed class SequentialTests
     {
         var history = HistoryText.Read("A 0..1 write x 1; B 0..1 write x 2; C 0..1 read x -> 3");
 
-        Assert.Equal(Outcome.Unknown, Checker.Sequential(Store, history, mostStates: 2).Outcome);
+        Assert.Equal(Outcome.Unknown, Checker.Sequential(Store, history, maxStates: 2).Outcome);
     }
 
     [Theory]

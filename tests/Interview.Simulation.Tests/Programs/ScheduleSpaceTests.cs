@@ -72,7 +72,7 @@ public sealed class ScheduleSpaceTests
         Assert.Contains("from 1 to", Assert.Throws<ArgumentOutOfRangeException>(
             () => Count(0)).Message, StringComparison.Ordinal);
 
-        ScheduleCount Count(int mostStates) => ScheduleSpace.Count(system, mostStates, CancellationToken.None);
+        ScheduleCount Count(int maxStates) => ScheduleSpace.Count(system, maxStates, CancellationToken.None);
     }
 
     [Fact]

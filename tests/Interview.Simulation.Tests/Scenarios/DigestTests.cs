@@ -32,7 +32,7 @@ public sealed class DigestTests
     {
         if (Rewriting.IsAsked)
         {
-            var runs = File.ReadAllLines(StoredFile).Select(RunOf)
+            var runs = File.ReadAllLines(StoredFile).Select(GetRun)
                 .Concat(ScenarioCatalog.All.Select(scenario => Ran.Scenario(scenario)));
             File.WriteAllLines(StoredFile, [.. runs.Select(LineOf).Distinct().Order(StringComparer.Ordinal)]);
         }
@@ -66,7 +66,7 @@ public sealed class DigestTests
         CultureInfo.InvariantCulture,
         $"{run.Id.Scenario} {run.Id.Version} {run.Id.Parameters} {run.Id.Seed} {Outline.Digest(run):x16}");
 
-    private static ScenarioRun RunOf(string stored)
+    private static ScenarioRun GetRun(string stored)
     {
         var parts = stored.Split(' ');
         Assert.True(parts.Length == 5, $"\"{stored}\" should be: id, version, settings, seed, digest.");
@@ -75,7 +75,7 @@ public sealed class DigestTests
 
     private static void AssertSame(string stored)
     {
-        var run = RunOf(stored);
+        var run = GetRun(stored);
         Assert.True(
             LineOf(run) == stored,
             $"{run.Id.Scenario} runs differently than stored. If it only tells more, or no release has it yet, store:\n"

@@ -44,7 +44,7 @@ public sealed class EveryScenarioTests
     {
         var offered = ScenarioCatalog.Find(id)!.Predictions.Where(prediction => !prediction.Choices.IsEmpty);
         Assert.All(Tried(id), tried => Assert.All(offered, prediction =>
-            Assert.Single(prediction.Choices, tried.Run.Value(prediction.Fact).IsSaidBy)));
+            Assert.Single(prediction.Choices, tried.Run.Value(prediction.Fact).IsMatchedBy)));
     }
 
     [Theory, MemberData(nameof(Ids))]

@@ -29,7 +29,7 @@ public sealed class FactValueTests
     [InlineData(".667", false)]
     [InlineData("two thirds", false)]
     public void Two_thirds_is_said_by_every_right_rounding(string text, bool says) =>
-        Assert.Equal(says, TwoThirds.IsSaidBy(text));
+        Assert.Equal(says, TwoThirds.IsMatchedBy(text));
 
     [Theory]
     [InlineData(1, 35, "0", false)]
@@ -42,7 +42,7 @@ public sealed class FactValueTests
     [InlineData(0, 1, "0/3", true)]
     [InlineData(1, 1, "100 %", true)]
     public void Seldom_is_not_never_and_often_not_always(int numerator, int denominator, string text, bool says) =>
-        Assert.Equal(says, new FractionValue(Fraction.Of(numerator, denominator)).IsSaidBy(text));
+        Assert.Equal(says, new FractionValue(Fraction.Of(numerator, denominator)).IsMatchedBy(text));
 
     [Theory]
     [InlineData("3", true)]
@@ -53,14 +53,14 @@ public sealed class FactValueTests
     [InlineData("3.4", false)]
     [InlineData("-3", false)]
     [InlineData("three", false)]
-    public void A_count_is_said_exactly(string text, bool says) => Assert.Equal(says, new WholeValue(3).IsSaidBy(text));
+    public void A_count_is_said_exactly(string text, bool says) => Assert.Equal(says, new WholeValue(3).IsMatchedBy(text));
 
     [Theory]
     [InlineData(1234, "1234", true)]
     [InlineData(1234, "1,234", false)]
     [InlineData(1234, "1.234", false)]
     public void A_separator_of_thousands_is_not_guessed(int value, string text, bool says) =>
-        Assert.Equal(says, new WholeValue(value).IsSaidBy(text));
+        Assert.Equal(says, new WholeValue(value).IsMatchedBy(text));
 
     [Theory]
     [InlineData(.24118, 4, "0.2412", "24.12 %", true)]
@@ -76,17 +76,17 @@ public sealed class FactValueTests
         var value = new DecimalValue(number, digits);
 
         Assert.Equal(shown, value.Text);
-        Assert.True(value.IsSaidBy(shown));
-        Assert.Equal(says, value.IsSaidBy(text));
+        Assert.True(value.IsMatchedBy(shown));
+        Assert.Equal(says, value.IsMatchedBy(text));
     }
 
     [Fact]
     public void Words_may_be_written_in_capitals()
     {
-        Assert.True(new WordValue("reads only").IsSaidBy(" Reads only "));
-        Assert.False(new WordValue("reads only").IsSaidBy("writes only"));
-        Assert.True(new YesNoValue(true).IsSaidBy("YES"));
-        Assert.False(new YesNoValue(true).IsSaidBy("no"));
+        Assert.True(new WordValue("reads only").IsMatchedBy(" Reads only "));
+        Assert.False(new WordValue("reads only").IsMatchedBy("writes only"));
+        Assert.True(new YesNoValue(true).IsMatchedBy("YES"));
+        Assert.False(new YesNoValue(true).IsMatchedBy("no"));
     }
 
     [Theory]
@@ -94,14 +94,14 @@ public sealed class FactValueTests
     [InlineData("grows for ever", "grows forever", true)]
     [InlineData("grows forever", "grows", false)]
     public void Forever_may_be_written_in_two_words(string word, string text, bool says) =>
-        Assert.Equal(says, new WordValue(word).IsSaidBy(text));
+        Assert.Equal(says, new WordValue(word).IsMatchedBy(text));
 
     [Fact]
     public void A_value_says_itself()
     {
         FactValue[] values = [TwoThirds, new WholeValue(-3), new YesNoValue(false), new WordValue("no read")];
 
-        Assert.All(values, value => Assert.True(value.IsSaidBy(value.Text), value.Text));
+        Assert.All(values, value => Assert.True(value.IsMatchedBy(value.Text), value.Text));
     }
 
     [Fact]
@@ -117,7 +117,7 @@ public sealed class FactValueTests
 
             Assert.Equal("-3", new WholeValue(-3).Text);
             Assert.Equal("-2/3", new FractionValue(Fraction.Of(-2, 3)).Text);
-            Assert.True(TwoThirds.IsSaidBy("0.667"));
+            Assert.True(TwoThirds.IsMatchedBy("0.667"));
         }
         finally
         {

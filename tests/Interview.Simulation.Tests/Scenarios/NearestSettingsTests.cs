@@ -37,13 +37,13 @@ public sealed class NearestSettingsTests
     [InlineData("cluster-size", "n=4", "tolerance", "4", "n=9")]
     [InlineData("cluster-size", "n=4", "last-voter-helps", "yes", "n=3")]
     public void The_fewest_parameters_change_by_the_least(
-        string scenario, string query, string fact, string said, string changes)
+        string scenario, string query, string fact, string answer, string changes)
     {
-        var found = Find(scenario, query, fact, said);
+        var found = Find(scenario, query, fact, answer);
 
         Assert.Equal(
             changes, string.Join('&', found.Changes.Select(change => $"{change.Parameter.Name}={change.To}")));
-        Assert.True(Ran.Value(scenario, found.Settings!.Query, fact).IsSaidBy(said));
+        Assert.True(Ran.Value(scenario, found.Settings!.Query, fact).IsMatchedBy(answer));
         Assert.All(found.Changes, change => Assert.Equal(
             change.From, Settings.Read(ScenarioCatalog.Find(scenario)!, query).Settings.Text(change.Parameter.Name)));
     }
@@ -75,7 +75,7 @@ public sealed class NearestSettingsTests
         NearestSettings Find(string fact, int budget, bool isCancelled) => NearestSettings.Find(
             scenario, settings, fact, "123456789", new CancellationToken(isCancelled), budget);
 
-        Assert.Equal(400, Find("drain", NearestSettings.UsualBudget, isCancelled: false).Tried);
+        Assert.Equal(400, Find("drain", NearestSettings.DefaultMaxRuns, isCancelled: false).Tried);
         Assert.Equal(3, Find("drain", 3, isCancelled: false).Tried);
         Assert.Equal(0, Find("drain", 3, isCancelled: true).Tried);
         Assert.Throws<ArgumentException>(() => Find("no-fact", 3, isCancelled: false));
@@ -97,12 +97,12 @@ public sealed class NearestSettingsTests
     }
 
     private static NearestSettings Try(IScenario scenario, Settings settings, string fact) =>
-        NearestSettings.Find(scenario, settings, fact, "7", CancellationToken.None, mostRuns: 5);
+        NearestSettings.Find(scenario, settings, fact, "7", CancellationToken.None, maxRuns: 5);
 
-    private static NearestSettings Find(string id, string query, string fact, string said)
+    private static NearestSettings Find(string id, string query, string fact, string answer)
     {
         var scenario = ScenarioCatalog.Find(id)!;
         return NearestSettings.Find(
-            scenario, Settings.Read(scenario, query).Settings, fact, said, CancellationToken.None);
+            scenario, Settings.Read(scenario, query).Settings, fact, answer, CancellationToken.None);
     }
 }

@@ -53,7 +53,7 @@ internal static class Ran
     public static void Says(string said, string id, string query, string name)
     {
         var value = Value(id, query, name);
-        Assert.True(value.IsSaidBy(said), $"{name} is {value.Text}, not {said}.");
+        Assert.True(value.IsMatchedBy(said), $"{name} is {value.Text}, not {said}.");
     }
 
     /// <summary>

@@ -81,7 +81,7 @@ public sealed partial class ScenarioCatalogTests
         {
             var fact = run.Find(prediction.Fact);
             Assert.NotNull(fact);
-            Assert.True(prediction.Choices.IsEmpty || prediction.Choices.Count(fact.Value.IsSaidBy) == 1);
+            Assert.True(prediction.Choices.IsEmpty || prediction.Choices.Count(fact.Value.IsMatchedBy) == 1);
         });
     }
 

@@ -96,7 +96,7 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
             page.QuerySelectorAll("[name=set] [selected], [type=radio][checked], [name=colleagues][checked]")
                 .Select(Value));
         Assert.Empty(await app.Emails());
-        Assert.Empty((await GetService<Assessments>().ListForTeam(owner.Id, IdOf(team), Cancel))!);
+        Assert.Empty((await GetService<Assessments>().ListForTeam(owner.Id, GetId(team), Cancel))!);
     }
 
     [Fact]
@@ -120,7 +120,7 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
     {
         var (owner, address, team) = await Team();
         var (reviewer, reviewerAddress) = await app.Register();
-        var key = await GetService<TeamStore>().Invite(owner.Id, IdOf(team), TeamRole.Reviewer, Cancel);
+        var key = await GetService<TeamStore>().Invite(owner.Id, GetId(team), TeamRole.Reviewer, Cancel);
         await GetService<TeamStore>().Join(reviewer.Id, key!, Cancel);
         using var sent = await owner.Sends($"{team}/start", "invite", [.. Choices, ("people", Ines)]);
         var link = LinkIn(Assert.Single(await app.Emails()));
@@ -128,9 +128,9 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
         var candidate = await Finish(link);
         var news = await app.Emails();
         await GetService<CandidateDecisions>()
-            .Decide(owner.Id, IdOf(team), candidate, Decision.Decline, "Too slow", Cancel);
+            .Decide(owner.Id, GetId(team), candidate, Decision.Decline, "Too slow", Cancel);
         await GetService<DecisionEmails>()
-            .Send(owner.Id, IdOf(team), new(Decision.Decline, "Not this time.", [candidate]), "http://localhost/");
+            .Send(owner.Id, GetId(team), new(Decision.Decline, "Not this time.", [candidate]), "http://localhost/");
 
         Assert.Contains("1 candidate finished: Backend engineer", To(address).Text, StringComparison.Ordinal);
         Assert.Equal("Payments: Grade 1 answer", To(reviewerAddress).Subject);
@@ -154,13 +154,13 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
         var (owner, _, team) = await Team();
         var set = await owner.Publishes(team, "messaging/idempotent-methods");
         var request = new NewLiveInterview([owner.Id]) { Name = "Ines", Email = address };
-        var id = (await GetService<LiveInterviews>().Start(owner.Id, IdOf(team), IdOf(set), request, Cancel)).Value;
+        var id = (await GetService<LiveInterviews>().Start(owner.Id, GetId(team), GetId(set), request, Cancel)).Value;
         using var scored = await owner.Sends($"{team}/interviews/{id}", "scorecard", ("Form.Recommendation", "No"));
         var page = scored.Target()!.Split('#')[0];
-        Assert.Null(await app.Decide(owner.Id, IdOf(team), id, Decision.Decline, "Vague"));
+        Assert.Null(await app.Decide(owner.Id, GetId(team), id, Decision.Decline, "Vague"));
 
         var letter = new DecisionMailing(Decision.Decline, "No.", [id]);
-        await GetService<DecisionEmails>().Send(owner.Id, IdOf(team), letter, "https://localhost/");
+        await GetService<DecisionEmails>().Send(owner.Id, GetId(team), letter, "https://localhost/");
 
         Assert.Equal(
             address == "" ? [] : [(address, "Your interview with Payments: Senior", "Hi Ines,\n\nNo.\n")],
@@ -186,7 +186,7 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
         Assert.Equal((address, "Payments: 1 candidate asked you to delete their data"), (email.Address, email.Subject));
     }
 
-    private static Guid IdOf(string team) => Guid.Parse(team.Split('/')[^1]);
+    private static Guid GetId(string team) => Guid.Parse(team.Split('/')[^1]);
 
     private static string Value(IElement element) => element.GetAttribute("value")!;
 

@@ -76,17 +76,17 @@ public sealed class TeamExerciseTests(ExerciseApp app) : IClassFixture<ExerciseA
         var owner = await Member.Register(app);
         var team = await owner.CreatesTeam();
         var set = await owner.Publishes(team, CodeSamples.Id);
-        var run = (await app.Services.GetRequiredService<SetTrial>().Start(owner.Id, IdOf(team), IdOf(set)))!;
+        var run = (await app.Services.GetRequiredService<SetTrial>().Start(owner.Id, GetId(team), GetId(set)))!;
         var sessions = app.Services.GetRequiredService<QuizSessions>();
         await Type(owner.Browser, run, CodeSamples.Stuck);
 
-        await sessions.Finish(owner.Id, IdOf(run), Cancel);
+        await sessions.Finish(owner.Id, GetId(run), Cancel);
 
         Has(await owner.Browser.Page($"{run}/result"), "0 of 1");
         Has(await owner.Browser.Page($"{run}/review"), "Stuck", "self.guard.acquire()");
     }
 
-    private static Guid IdOf(string address) => Guid.Parse(address.Split('/')[^1]);
+    private static Guid GetId(string address) => Guid.Parse(address.Split('/')[^1]);
 
     /// <summary>Saves code as the page's script would, and returns the session ID.</summary>
     private static async Task<Guid> Type(HttpClient browser, string page, string code)

@@ -147,10 +147,10 @@ internal sealed class TeamRevocations(
     /// <summary>Otherwise, the candidate's next link or decision would go to someone else.</summary>
     private static Task CorrectAddress(InterviewDb db, AuditEntryRow entry, Address address)
     {
-        var work = new TeamContext(db, entry.Subject, entry.TeamId, TeamRole.Viewer, entry.At);
+        var context = new TeamContext(db, entry.Subject, entry.TeamId, TeamRole.Viewer, entry.At);
         var candidate = db.Candidates.Where(row => row.Id == entry.Subject);
         return CorrectedAddresses.Apply(
-            work, [entry.Subject], () => InvitationStore.SetEmail(candidate, address.Email, address.IsShared));
+            context, [entry.Subject], () => InvitationStore.SetEmail(candidate, address.Email, address.IsShared));
     }
 
     private async Task UpdateInterviews(InterviewDb db, Guid candidate)

@@ -23,7 +23,7 @@ public sealed class ApiKeys(TeamAuthorizer authorizer, IDbContextFactory<Intervi
     /// <returns>The secret key, which is returned only once.</returns>
     public Task<TeamResult<string>> Create(
         Guid user, Guid teamId, string name, ApiScopes scopes, CancellationToken cancel = default) =>
-        authorizer.Write<TeamResult<string>>(user, teamId, TeamRight.Manage, async work =>
+        authorizer.Write<TeamResult<string>>(user, teamId, TeamRight.Manage, async context =>
         {
             if (string.IsNullOrWhiteSpace(name) || name.Length > MaxNameLength)
             {
@@ -37,23 +37,23 @@ public sealed class ApiKeys(TeamAuthorizer authorizer, IDbContextFactory<Intervi
             }
 
             var key = Generate();
-            var added = await Add(work, name.Trim(), scopes, key);
+            var added = await Add(context, name.Trim(), scopes, key);
             return added.Map(_ => key);
         }, cancel);
 
     /// <summary>Lists a team's active API keys, oldest first.</summary>
     public Task<IReadOnlyList<ApiKey>?> ListForTeam(Guid user, Guid teamId, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<ApiKey>>(user, teamId, TeamRight.Manage, async work =>
+        authorizer.Read<IReadOnlyList<ApiKey>>(user, teamId, TeamRight.Manage, async context =>
         {
-            var rows = await QueryActive(work).OrderBy(row => row.Id).ToListAsync(cancel);
-            var creators = await CreatorLookup.Load(work, cancel);
+            var rows = await QueryActive(context).OrderBy(row => row.Id).ToListAsync(cancel);
+            var creators = await CreatorLookup.Load(context, cancel);
             return rows.ConvertAll(
                 row => new ApiKey(row.Id, row.Name, row.Scopes, row.CreatedAt, creators.GetCreator(row.Id)));
         }, cancel);
 
     /// <summary>Revokes an API key.</summary>
     public Task<TeamOutcome> Withdraw(Guid user, Guid teamId, Guid key, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Manage, work => Withdraw(work, key), cancel);
+        authorizer.Write(user, teamId, TeamRight.Manage, context => Withdraw(context, key), cancel);
 
     /// <summary>Returns the caller for an API key, or null if the key is unknown, revoked, or suspended.</summary>
     public async Task<ApiCaller?> Find(string key, CancellationToken cancel = default)
@@ -73,31 +73,31 @@ public sealed class ApiKeys(TeamAuthorizer authorizer, IDbContextFactory<Intervi
     internal static string Generate() => Prefix + LinkKey.Generate();
 
     /// <summary>Stores a key and returns its ID.</summary>
-    internal static async Task<TeamResult<Guid>> Add(TeamContext work, string name, ApiScopes scopes, string key)
+    internal static async Task<TeamResult<Guid>> Add(TeamContext context, string name, ApiScopes scopes, string key)
     {
-        if (await QueryActive(work).CountAsync() >= MaxKeys)
+        if (await QueryActive(context).CountAsync() >= MaxKeys)
         {
             return TeamOutcome.TooManyKeys;
         }
 
         var row = new ApiKeyRow
         {
-            Id = Guid.CreateVersion7(work.Now),
-            TeamId = work.TeamId,
+            Id = Guid.CreateVersion7(context.Now),
+            TeamId = context.TeamId,
             Name = name,
             Scopes = scopes,
             KeyHash = LinkKey.Hash(key),
-            CreatedAt = work.Now,
+            CreatedAt = context.Now,
         };
-        work.Db.ApiKeys.Add(row);
-        await work.WriteAuditEntry(TeamAction.CreatedKey, row.Id, row.Name);
+        context.Db.ApiKeys.Add(row);
+        await context.WriteAuditEntry(TeamAction.CreatedKey, row.Id, row.Name);
         return row.Id;
     }
 
     /// <summary>Revokes a key, and stops callbacks to any applicant tracking system that uses it.</summary>
-    internal static async Task<TeamOutcome> Withdraw(TeamContext work, Guid key)
+    internal static async Task<TeamOutcome> Withdraw(TeamContext context, Guid key)
     {
-        var keyQuery = QueryActive(work).Where(row => row.Id == key);
+        var keyQuery = QueryActive(context).Where(row => row.Id == key);
         var name = await keyQuery.Select(row => row.Name).SingleOrDefaultAsync();
         if (name is null)
         {
@@ -105,12 +105,12 @@ public sealed class ApiKeys(TeamAuthorizer authorizer, IDbContextFactory<Intervi
         }
 
         await keyQuery.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.KeyHash, (string?)null));
-        await work.Db.Webhooks.Where(row => row.Id == key).ExecuteDeleteAsync();
-        await DeletionLog.Add(work.Db, DeletionKind.ApiKey, key, work.Now);
-        await work.WriteAuditEntry(TeamAction.WithdrewKey, key, name);
+        await context.Db.Webhooks.Where(row => row.Id == key).ExecuteDeleteAsync();
+        await DeletionLog.Add(context.Db, DeletionKind.ApiKey, key, context.Now);
+        await context.WriteAuditEntry(TeamAction.WithdrewKey, key, name);
         return TeamOutcome.Succeeded;
     }
 
-    internal static IQueryable<ApiKeyRow> QueryActive(TeamContext work) =>
-        work.Db.ApiKeys.Where(row => row.TeamId == work.TeamId && row.KeyHash != null);
+    internal static IQueryable<ApiKeyRow> QueryActive(TeamContext context) =>
+        context.Db.ApiKeys.Where(row => row.TeamId == context.TeamId && row.KeyHash != null);
 }

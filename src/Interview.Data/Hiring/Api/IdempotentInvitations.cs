@@ -24,30 +24,30 @@ public sealed class IdempotentInvitations(TeamAuthorizer authorizer, EmailQueue 
         Guid user, Guid teamId, Guid assessment, InvitationRequest inviting, CancellationToken cancel = default)
     {
         var batch = Prepare(inviting, $"{assessment}");
-        return authorizer.Write<TeamResult<InvitationAnswer>>(user, teamId, TeamRight.Curate, async work =>
+        return authorizer.Write<TeamResult<InvitationAnswer>>(user, teamId, TeamRight.Curate, async context =>
         {
             if (batch is null)
             {
                 return TeamOutcome.InvalidPerson;
             }
 
-            if (!await work.QueryAssessment(assessment).AnyAsync())
+            if (!await context.QueryAssessment(assessment).AnyAsync())
             {
                 return TeamOutcome.NotFound;
             }
 
-            if (await FindReplay(work, batch) is { } replay)
+            if (await FindReplay(context, batch) is { } replay)
             {
                 return replay;
             }
 
-            var target = await work.FindInvitationTarget(assessment);
+            var target = await context.FindInvitationTarget(assessment);
             if (!target.Succeeded)
             {
                 return target.Outcome;
             }
 
-            return await Add(work, target.Value, batch);
+            return await Add(context, target.Value, batch);
         }, cancel);
     }
 
@@ -65,34 +65,34 @@ public sealed class IdempotentInvitations(TeamAuthorizer authorizer, EmailQueue 
         var invitesAgain = inviting.InvitesAgain || first.OpenTest is null;
         var batch = Prepare(inviting with { InvitesAgain = invitesAgain }, first.Set.Title);
         await sets.PreloadQuestions(user, teamId, cancel);
-        return await authorizer.Write<TeamResult<InvitationAnswer>>(user, teamId, TeamRight.Curate, async work =>
+        return await authorizer.Write<TeamResult<InvitationAnswer>>(user, teamId, TeamRight.Curate, async context =>
         {
             if (batch is null)
             {
                 return TeamOutcome.InvalidPerson;
             }
 
-            if (await FindReplay(work, batch) is { } replay)
+            if (await FindReplay(context, batch) is { } replay)
             {
                 return replay;
             }
 
-            var assessment = await Assessments.Add(work, sets, first);
+            var assessment = await Assessments.Add(context, sets, first);
             if (!assessment.Succeeded)
             {
                 return assessment.Outcome;
             }
 
-            return await Add(work, assessment.Value, batch);
+            return await Add(context, assessment.Value, batch);
         }, cancel);
     }
 
     /// <summary>Returns the response to an earlier request with the same idempotency key, or null.</summary>
-    private static async Task<InvitationAnswer?> FindReplay(TeamContext work, Batch batch)
+    private static async Task<InvitationAnswer?> FindReplay(TeamContext context, Batch batch)
     {
         // The lock lets a concurrent request for the same person see this invitation.
-        await work.Lock();
-        var stored = await FindStoredResponse(work, batch.Request.Name);
+        await context.Lock();
+        var stored = await FindStoredResponse(context, batch.Request.Name);
         if (stored is null)
         {
             return null;
@@ -105,28 +105,28 @@ public sealed class IdempotentInvitations(TeamAuthorizer authorizer, EmailQueue 
         };
     }
 
-    private static async Task<InvitationAnswer> Add(TeamContext work, Guid assessment, Batch batch)
+    private static async Task<InvitationAnswer> Add(TeamContext context, Guid assessment, Batch batch)
     {
         var inviting = batch.Request;
         if (!inviting.InvitesAgain)
         {
-            var known = await ListAlreadyInvited(work, assessment, inviting);
+            var known = await ListAlreadyInvited(context, assessment, inviting);
             if (known.Count > 0)
             {
                 return new(Links: null, IsRepeated: false) { Repeated = known, Assessment = assessment };
             }
         }
 
-        var links = await Candidates.Add(work, assessment, inviting, batch.Keys);
+        var links = await Candidates.Add(context, assessment, inviting, batch.Keys);
         var ids = links.Select(link => link.Candidate).ToList();
         EmailState? state = null;
         if (inviting.WantsEmails)
         {
-            state = await EncryptedInvitation.Enqueue(work, ids, batch.Emails);
+            state = await EncryptedInvitation.Enqueue(context, ids, batch.Emails);
         }
 
-        StoreResponse(work, inviting.Name, new StoredResponse(batch.Body, [.. links], state, assessment));
-        await work.Db.SaveChangesAsync();
+        StoreResponse(context, inviting.Name, new StoredResponse(batch.Body, [.. links], state, assessment));
+        await context.Db.SaveChangesAsync();
         return new InvitationAnswer(links, IsRepeated: false, state) { Assessment = assessment };
     }
 
@@ -134,9 +134,9 @@ public sealed class IdempotentInvitations(TeamAuthorizer authorizer, EmailQueue 
     /// Lists the people who are duplicated or already invited. Withdrawn invitations and unproven sign-ups don't count.
     /// </summary>
     private static async Task<List<NewCandidate>> ListAlreadyInvited(
-        TeamContext work, Guid assessment, InvitationRequest request)
+        TeamContext context, Guid assessment, InvitationRequest request)
     {
-        var invited = await work.Db.QuerySeriesCandidates(assessment).ExceptUnproven()
+        var invited = await context.Db.QuerySeriesCandidates(assessment).ExceptUnproven()
             .Where(row => row.KeyHash != null && row.Email != null)
             .Select(row => new NewCandidate(row.Name!, row.Email!, 0))
             .ToListAsync();
@@ -158,18 +158,18 @@ public sealed class IdempotentInvitations(TeamAuthorizer authorizer, EmailQueue 
             : person.Email.Trim();
     }
 
-    private static async Task<StoredResponse?> FindStoredResponse(TeamContext work, string? idempotencyKey)
+    private static async Task<StoredResponse?> FindStoredResponse(TeamContext context, string? idempotencyKey)
     {
         if (idempotencyKey is null)
         {
             return null;
         }
 
-        var user = work.User;
+        var user = context.User;
         var hash = LinkKey.Hash(idempotencyKey);
-        var since = work.Now - Retention;
-        await work.Db.ApiAnswers.Where(row => row.By == user && row.At <= since).ExecuteDeleteAsync();
-        var stored = await work.Db.ApiAnswers.SingleOrDefaultAsync(row => row.By == user && row.RequestHash == hash);
+        var since = context.Now - Retention;
+        await context.Db.ApiAnswers.Where(row => row.By == user && row.At <= since).ExecuteDeleteAsync();
+        var stored = await context.Db.ApiAnswers.SingleOrDefaultAsync(row => row.By == user && row.RequestHash == hash);
         if (stored is null)
         {
             return null;
@@ -178,17 +178,17 @@ public sealed class IdempotentInvitations(TeamAuthorizer authorizer, EmailQueue 
         return JsonSerializer.Deserialize<StoredResponse>(TextEncryption.Decrypt(stored.Answer, idempotencyKey));
     }
 
-    private static void StoreResponse(TeamContext work, string? idempotencyKey, StoredResponse response)
+    private static void StoreResponse(TeamContext context, string? idempotencyKey, StoredResponse response)
     {
         if (idempotencyKey is not null)
         {
-            work.Db.ApiAnswers.Add(new ApiAnswerRow
+            context.Db.ApiAnswers.Add(new ApiAnswerRow
             {
-                By = work.User,
+                By = context.User,
                 RequestHash = LinkKey.Hash(idempotencyKey),
-                TeamId = work.TeamId,
+                TeamId = context.TeamId,
                 Answer = TextEncryption.Encrypt(JsonSerializer.Serialize(response), idempotencyKey),
-                At = work.Now,
+                At = context.Now,
             });
         }
     }

@@ -16,14 +16,14 @@ public sealed class Assessments(TeamAuthorizer authorizer, QuestionSets sets)
         Guid user, Guid teamId, FirstAssessment first, CancellationToken cancel = default)
     {
         await sets.PreloadQuestions(user, teamId, cancel);
-        return await authorizer.Write(user, teamId, TeamRight.Curate, work => Add(work, sets, first), cancel);
+        return await authorizer.Write(user, teamId, TeamRight.Curate, context => Add(context, sets, first), cancel);
     }
 
     /// <summary>Lists a team's assessments, newest first.</summary>
     public Task<IReadOnlyList<Assessment>?> ListForTeam(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<Assessment>>(user, teamId, TeamRight.Read, async work =>
-            await SelectAssessments(work.Db, work.QueryAssessments().OrderByDescending(row => row.Id))
+        authorizer.Read<IReadOnlyList<Assessment>>(user, teamId, TeamRight.Read, async context =>
+            await SelectAssessments(context.Db, context.QueryAssessments().OrderByDescending(row => row.Id))
                 .ToListAsync(cancel), cancel);
 
     /// <summary>Returns a page of a team's assessments, oldest first.</summary>
@@ -33,10 +33,10 @@ public sealed class Assessments(TeamAuthorizer authorizer, QuestionSets sets)
     /// <param name="size">The maximum number of results.</param>
     public Task<IReadOnlyList<Assessment>?> ListPage(
         Guid user, Guid teamId, Guid after, int size, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<Assessment>>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyList<Assessment>>(user, teamId, TeamRight.Read, async context =>
         {
-            var rows = work.QueryAssessments().Where(row => row.Id > after).OrderBy(row => row.Id).Take(size);
-            return await SelectAssessments(work.Db, rows).ToListAsync(cancel);
+            var rows = context.QueryAssessments().Where(row => row.Id > after).OrderBy(row => row.Id).Take(size);
+            return await SelectAssessments(context.Db, rows).ToListAsync(cancel);
         }, cancel);
 
     /// <summary>Returns an assessment, or null if it doesn't exist or the user can't access it.</summary>
@@ -46,7 +46,7 @@ public sealed class Assessments(TeamAuthorizer authorizer, QuestionSets sets)
             user,
             teamId,
             TeamRight.Read,
-            work => SelectAssessments(work.Db, work.QueryAssessment(assessment)).SingleOrDefaultAsync(cancel),
+            context => SelectAssessments(context.Db, context.QueryAssessment(assessment)).SingleOrDefaultAsync(cancel),
             cancel);
 
     /// <summary>Returns the assessment that takes this one's invitations: itself, unless it was replaced.</summary>
@@ -56,21 +56,22 @@ public sealed class Assessments(TeamAuthorizer authorizer, QuestionSets sets)
             user,
             teamId,
             TeamRight.Read,
-            work => SelectAssessments(work.Db, work.QueryCurrentAssessment(assessment)).SingleOrDefaultAsync(cancel),
+            context =>
+                SelectAssessments(context.Db, context.QueryCurrentAssessment(assessment)).SingleOrDefaultAsync(cancel),
             cancel);
 
     /// <summary>Lists a set's assessments, newest first.</summary>
     public Task<IReadOnlyList<Assessment>?> ListForSet(
         Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<Assessment>?>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyList<Assessment>?>(user, teamId, TeamRight.Read, async context =>
         {
-            if (!await QuestionSets.QuerySet(work, set).AnyAsync(cancel))
+            if (!await QuestionSets.QuerySet(context, set).AnyAsync(cancel))
             {
                 return null;
             }
 
-            var rows = work.QueryAssessments().Where(row => row.SetId == set).OrderByDescending(row => row.Id);
-            return await SelectAssessments(work.Db, rows).ToListAsync(cancel);
+            var rows = context.QueryAssessments().Where(row => row.SetId == set).OrderByDescending(row => row.Id);
+            return await SelectAssessments(context.Db, rows).ToListAsync(cancel);
         }, cancel);
 
     /// <summary>
@@ -80,16 +81,16 @@ public sealed class Assessments(TeamAuthorizer authorizer, QuestionSets sets)
     /// <remarks>It refuses to shorten an invitation's deadline, which <see cref="EarlierDeadlines"/> does.</remarks>
     public Task<TeamOutcome> UpdateTerms(
         Guid user, Guid teamId, Guid assessment, AssessmentTerms terms, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
-            await work.Lock();
-            var invited = work.QueryTeamCandidates().Where(row => row.AssessmentId == assessment);
-            if (terms.AreValid && (await PromisedDeadlines.ListLosingTime(work, invited, terms.ClosesAt)).Count > 0)
+            await context.Lock();
+            var invited = context.QueryTeamCandidates().Where(row => row.AssessmentId == assessment);
+            if (terms.AreValid && (await PromisedDeadlines.ListLosingTime(context, invited, terms.ClosesAt)).Count > 0)
             {
                 return TeamOutcome.ShortensDeadline;
             }
 
-            return await SaveTerms(work, assessment, terms);
+            return await SaveTerms(context, assessment, terms);
         }, cancel);
 
     /// <summary>Creates a public link that anyone can use to take the assessment, unless it has one.</summary>
@@ -98,22 +99,22 @@ public sealed class Assessments(TeamAuthorizer authorizer, QuestionSets sets)
     /// <returns>The link's secret key, which is returned only once.</returns>
     public Task<TeamResult<string>> CreatePublicLink(
         Guid user, Guid teamId, Guid assessment, int maxCandidates, CancellationToken cancel = default) =>
-        authorizer.Write<TeamResult<string>>(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write<TeamResult<string>>(user, teamId, TeamRight.Curate, async context =>
         {
-            await work.Lock();
-            if (await work.QueryCurrentAssessment(assessment).AnyAsync(row => row.OpenKeyHash != null))
+            await context.Lock();
+            if (await context.QueryCurrentAssessment(assessment).AnyAsync(row => row.OpenKeyHash != null))
             {
                 return TeamOutcome.PublicLinkExists;
             }
 
-            return await IssuePublicLink(work, assessment, maxCandidates);
+            return await IssuePublicLink(context, assessment, maxCandidates);
         }, cancel);
 
     /// <summary>Creates a public link like <see cref="CreatePublicLink"/>. The previous one stops working.</summary>
     public Task<TeamResult<string>> ReplacePublicLink(
         Guid user, Guid teamId, Guid assessment, int maxCandidates, CancellationToken cancel = default) =>
         authorizer.Write(
-            user, teamId, TeamRight.Curate, work => IssuePublicLink(work, assessment, maxCandidates), cancel);
+            user, teamId, TeamRight.Curate, context => IssuePublicLink(context, assessment, maxCandidates), cancel);
 
     /// <summary>Revokes the public link. Candidates who already signed up keep their personal links.</summary>
     public Task<TeamOutcome> RevokePublicLink(
@@ -122,16 +123,16 @@ public sealed class Assessments(TeamAuthorizer authorizer, QuestionSets sets)
             user,
             teamId,
             TeamRight.Curate,
-            work => SetLink(work, assessment, hash: null, maxCandidates: 0),
+            context => SetLink(context, assessment, hash: null, maxCandidates: 0),
             cancel);
 
     /// <summary>Publishes a set if necessary, and creates its assessment in the caller's transaction.</summary>
-    internal static async Task<TeamResult<Guid>> Add(TeamContext work, QuestionSets sets, FirstAssessment first)
+    internal static async Task<TeamResult<Guid>> Add(TeamContext context, QuestionSets sets, FirstAssessment first)
     {
-        await work.Lock();
+        await context.Lock();
         if (first.OpenTest is { } open)
         {
-            return await work.FindInvitationTarget(open);
+            return await context.FindInvitationTarget(open);
         }
 
         if (!first.Terms.AreValid)
@@ -141,63 +142,63 @@ public sealed class Assessments(TeamAuthorizer authorizer, QuestionSets sets)
 
         if (first.SetId is not { } set)
         {
-            var created = await sets.PublishNew(work, first.Set);
-            return created.Succeeded ? await Add(work, created.Value, version: 1, first.Terms) : created.Outcome;
+            var created = await sets.PublishNew(context, first.Set);
+            return created.Succeeded ? await Add(context, created.Value, version: 1, first.Terms) : created.Outcome;
         }
 
         if (first.Version is { } version)
         {
-            return await Add(work, set, version, first.Terms);
+            return await Add(context, set, version, first.Terms);
         }
 
-        var published = await sets.EnsurePublished(work, set);
+        var published = await sets.EnsurePublished(context, set);
         if (!published.Succeeded)
         {
             return published.Outcome;
         }
 
-        return await Add(work, set, published.Value, first.Terms);
+        return await Add(context, set, published.Value, first.Terms);
     }
 
     /// <summary>Creates an assessment in the caller's transaction.</summary>
-    internal static async Task<TeamResult<Guid>> Add(TeamContext work, Guid set, int version, AssessmentTerms terms)
+    internal static async Task<TeamResult<Guid>> Add(TeamContext context, Guid set, int version, AssessmentTerms terms)
     {
         if (!terms.AreValid)
         {
             return TeamOutcome.InvalidTerms;
         }
 
-        if (await QuestionSets.FindVersion(work, set, version, CancellationToken.None) is null)
+        if (await QuestionSets.FindVersion(context, set, version, CancellationToken.None) is null)
         {
             return TeamOutcome.NotFound;
         }
 
-        if (await work.Db.IsSetArchived(set))
+        if (await context.Db.IsSetArchived(set))
         {
             return TeamOutcome.SetArchived;
         }
 
-        var id = Guid.CreateVersion7(work.Now);
-        work.Db.Assessments.Add(new AssessmentRow
+        var id = Guid.CreateVersion7(context.Now);
+        context.Db.Assessments.Add(new AssessmentRow
         {
             Id = id,
-            TeamId = work.TeamId,
+            TeamId = context.TeamId,
             SetId = set,
             Version = version,
             Terms = terms,
             HasOneReviewer = true,
         });
-        var setRow = await QuestionSets.QuerySet(work, set).SingleAsync();
+        var setRow = await QuestionSets.QuerySet(context, set).SingleAsync();
         var detail = $"version {version} of “{setRow.Title}”";
-        await work.WriteAuditEntry(
+        await context.WriteAuditEntry(
             TeamAction.CreatedAssessment, id, new AuditDetails { Assessment = id, Detail = detail });
         return id;
     }
 
     /// <summary>Saves an assessment's terms in the caller's transaction.</summary>
-    internal static async Task<TeamOutcome> SaveTerms(TeamContext work, Guid assessment, AssessmentTerms terms)
+    internal static async Task<TeamOutcome> SaveTerms(TeamContext context, Guid assessment, AssessmentTerms terms)
     {
-        var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync();
+        var row = await context.QueryAssessment(assessment).SingleOrDefaultAsync();
         if (row is null)
         {
             return TeamOutcome.NotFound;
@@ -208,47 +209,50 @@ public sealed class Assessments(TeamAuthorizer authorizer, QuestionSets sets)
             return TeamOutcome.InvalidTerms;
         }
 
-        var invited = work.Db.Candidates.Where(candidate => candidate.AssessmentId == assessment);
+        var invited = context.Db.Candidates.Where(candidate => candidate.AssessmentId == assessment);
         if (!terms.HasSameRules(row.Terms) && await invited.AnyAsync(candidate => candidate.SessionId != null))
         {
             return TeamOutcome.RulesLocked;
         }
 
-        await work.QueryAssessment(assessment).ExecuteUpdateAsync(rows => rows
+        await context.QueryAssessment(assessment).ExecuteUpdateAsync(rows => rows
             .SetProperty(it => it.Terms, terms)
-            .SetProperty(it => it.IsClosed, row.IsClosed && terms.ClosesAt <= work.Now));
-        await work.WriteAuditEntry(TeamAction.ChangedAssessment, assessment, TermsDiff.Compare(row.Terms, terms));
+            .SetProperty(it => it.IsClosed, row.IsClosed && terms.ClosesAt <= context.Now));
+        await context.WriteAuditEntry(TeamAction.ChangedAssessment, assessment, TermsDiff.Compare(row.Terms, terms));
         if (terms.OpensAt > row.Terms.OpensAt)
         {
             var waiting = invited.Where(candidate => candidate.SessionId == null && candidate.Deadline != null);
-            await InvitationStore.Apply(work.Db, waiting, work.Now, invitation => invitation.Reschedule(), work);
+            await InvitationStore.Apply(
+                context.Db, waiting, context.Now, invitation => invitation.Reschedule(), context);
         }
 
         return TeamOutcome.Succeeded;
     }
 
-    private static async Task<TeamResult<string>> IssuePublicLink(TeamContext work, Guid assessment, int maxCandidates)
+    private static async Task<TeamResult<string>> IssuePublicLink(
+        TeamContext context, Guid assessment, int maxCandidates)
     {
         if (maxCandidates is < 1 or > MaxPublicCandidates)
         {
             return TeamOutcome.InvalidCandidateLimit;
         }
 
-        var target = await work.FindInvitationTarget(assessment);
+        var target = await context.FindInvitationTarget(assessment);
         if (!target.Succeeded)
         {
             return target.Outcome;
         }
 
         var key = LinkKey.Generate();
-        var outcome = await SetLink(work, assessment, LinkKey.Hash(key), maxCandidates);
+        var outcome = await SetLink(context, assessment, LinkKey.Hash(key), maxCandidates);
         return outcome == TeamOutcome.Succeeded ? key : outcome;
     }
 
-    private static async Task<TeamOutcome> SetLink(TeamContext work, Guid assessment, string? hash, int maxCandidates)
+    private static async Task<TeamOutcome> SetLink(
+        TeamContext context, Guid assessment, string? hash, int maxCandidates)
     {
-        await work.Lock();
-        var updated = await work.QueryCurrentAssessment(assessment).ExecuteUpdateAsync(rows => rows
+        await context.Lock();
+        var updated = await context.QueryCurrentAssessment(assessment).ExecuteUpdateAsync(rows => rows
             .SetProperty(row => row.OpenKeyHash, hash)
             .SetProperty(row => row.OpenMost, maxCandidates));
         if (updated == 0)
@@ -257,9 +261,9 @@ public sealed class Assessments(TeamAuthorizer authorizer, QuestionSets sets)
         }
 
         // A restore replays these entries, and its backup may have the link on an earlier assessment.
-        foreach (var id in await work.Db.QuerySeries(assessment).ToListAsync())
+        foreach (var id in await context.Db.QuerySeries(assessment).ToListAsync())
         {
-            await work.WriteAuditEntry(TeamAction.ChangedPublicLink, id, $"{maxCandidates}");
+            await context.WriteAuditEntry(TeamAction.ChangedPublicLink, id, $"{maxCandidates}");
         }
 
         return TeamOutcome.Succeeded;

@@ -31,20 +31,20 @@ public sealed class CandidateData(
 {
     /// <summary>Deletes all of a person's records. A running attempt leaves no anonymous copy.</summary>
     public Task<TeamOutcome> Delete(Guid user, Guid teamId, Guid candidate, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
-            if (!await work.QueryCandidate(candidate).AnyAsync())
+            if (!await context.QueryCandidate(candidate).AnyAsync())
             {
                 return TeamOutcome.NotFound;
             }
 
-            var records = await CandidateIdentity.ListRecords(work, candidate);
-            var rows = work.Db.Candidates.Where(row => records.Contains(row.Id)).OrderBy(row => row.Id);
+            var records = await CandidateIdentity.ListRecords(context, candidate);
+            var rows = context.Db.Candidates.Where(row => records.Contains(row.Id)).OrderBy(row => row.Id);
             foreach (var row in await rows.ToListAsync())
             {
-                await Delete(work.Db, row, work.Now);
+                await Delete(context.Db, row, context.Now);
                 var details = new AuditDetails { Assessment = row.AssessmentId, Candidate = row.Number };
-                await work.WriteAuditEntry(TeamAction.DeletedCandidate, row.Id, details);
+                await context.WriteAuditEntry(TeamAction.DeletedCandidate, row.Id, details);
             }
 
             return TeamOutcome.Succeeded;
@@ -84,10 +84,10 @@ public sealed class CandidateData(
     }
 
     /// <summary>Writes one audit entry for all of an assessment's candidates when the first is deleted.</summary>
-    private static async Task LogScheduledDeletion(TeamContext work, AssessmentRow assessment)
+    private static async Task LogScheduledDeletion(TeamContext context, AssessmentRow assessment)
     {
-        await work.Lock();
-        var isLogged = await work.Db.AuditEntries.AnyAsync(entry => entry.AssessmentId == assessment.Id
+        await context.Lock();
+        var isLogged = await context.Db.AuditEntries.AnyAsync(entry => entry.AssessmentId == assessment.Id
             && entry.CandidateNumber == null
             && entry.Action == TeamAction.DeletedOnDate
             && entry.At >= assessment.Terms.KeepUntil);
@@ -96,8 +96,8 @@ public sealed class CandidateData(
             return;
         }
 
-        var count = await work.Db.Candidates.CountAsync(candidate => candidate.AssessmentId == assessment.Id);
-        await work.WriteAuditEntry(TeamAction.DeletedOnDate, assessment.Id, new AuditDetails { Affected = count });
+        var count = await context.Db.Candidates.CountAsync(candidate => candidate.AssessmentId == assessment.Id);
+        await context.WriteAuditEntry(TeamAction.DeletedOnDate, assessment.Id, new AuditDetails { Affected = count });
     }
 
     private async Task Delete(InterviewDb db, CandidateRow row, DateTimeOffset now)

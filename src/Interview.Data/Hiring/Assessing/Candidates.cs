@@ -33,29 +33,29 @@ public sealed class Candidates(TeamAuthorizer authorizer)
     /// <param name="size">The maximum number of results.</param>
     public Task<IReadOnlyList<Candidate>?> ListPage(
         Guid user, Guid teamId, Guid assessment, int after, int size, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<Candidate>?>(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Read<IReadOnlyList<Candidate>?>(user, teamId, TeamRight.Curate, async context =>
         {
-            if (!await work.QueryAssessment(assessment).AnyAsync(cancel))
+            if (!await context.QueryAssessment(assessment).AnyAsync(cancel))
             {
                 return null;
             }
 
             // API clients still find those who moved to a later assessment.
-            var rows = work.Db.QuerySeriesCandidates(assessment)
+            var rows = context.Db.QuerySeriesCandidates(assessment)
                 .Where(row => row.AssessmentId >= assessment && row.Number > after)
                 .OrderBy(row => row.Number)
                 .Take(size);
-            return await LoadCandidates(work, rows, cancel);
+            return await LoadCandidates(context, rows, cancel);
         }, cancel);
 
     /// <summary>Returns an assessment's candidate, or null if not found or the user lacks access.</summary>
     public Task<Candidate?> Find(
         Guid user, Guid teamId, Guid assessment, Guid candidate, CancellationToken cancel = default) =>
-        authorizer.Read(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Read(user, teamId, TeamRight.Curate, async context =>
         {
-            var series = work.Db.QuerySeries(assessment);
-            var rows = work.QueryCandidate(candidate).Where(row => series.Contains(row.AssessmentId));
-            var found = await LoadCandidates(work, rows, cancel);
+            var series = context.Db.QuerySeries(assessment);
+            var rows = context.QueryCandidate(candidate).Where(row => series.Contains(row.AssessmentId));
+            var found = await LoadCandidates(context, rows, cancel);
             return found.SingleOrDefault();
         }, cancel);
 
@@ -83,17 +83,19 @@ public sealed class Candidates(TeamAuthorizer authorizer)
         int? extraMinutes,
         DateTimeOffset? deadline,
         CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
-            await work.Lock();
+            await context.Lock();
             if (deadline is { } startBy
-                && startBy > work.Now
-                && (await PromisedDeadlines.ListLosingTime(work, work.QueryCandidate(candidate), startBy)).Count > 0)
+                && startBy > context.Now
+                && (await PromisedDeadlines.ListLosingTime(
+                    context, context.QueryCandidate(candidate), startBy)).Count > 0)
             {
                 return TeamOutcome.ShortensDeadline;
             }
 
-            var result = await InvitationStore.Apply(work, candidate, record => record.Update(extraMinutes, deadline));
+            var result = await InvitationStore.Apply(
+                context, candidate, record => record.Update(extraMinutes, deadline));
             return result.Outcome;
         }, cancel);
 
@@ -109,19 +111,19 @@ public sealed class Candidates(TeamAuthorizer authorizer)
 
     /// <summary>Creates invitations with the given link keys, in the caller's transaction.</summary>
     internal static async Task<IReadOnlyList<CandidateLink>> Add(
-        TeamContext work, Guid assessmentId, InvitationRequest request, IReadOnlyList<string> keys)
+        TeamContext context, Guid assessmentId, InvitationRequest request, IReadOnlyList<string> keys)
     {
-        var number = await TeamQueries.ReserveNextNumber(work.Db, assessmentId);
-        var assessment = await work.QueryAssessment(assessmentId).SingleAsync();
+        var number = await TeamQueries.ReserveNextNumber(context.Db, assessmentId);
+        var assessment = await context.QueryAssessment(assessmentId).SingleAsync();
         var rows = request.People.Select((person, index) =>
-            Invitation.CreateRow(assessment, number + index, person, keys[index], work.Now) with
+            Invitation.CreateRow(assessment, number + index, person, keys[index], context.Now) with
             {
                 IsColleague = request.AreColleagues,
                 AwaitsReminder = request.WantsEmails
-                    && CandidateReminders.IsEarlyEnough(assessment.Terms, work.Now, person.Deadline),
+                    && CandidateReminders.IsEarlyEnough(assessment.Terms, context.Now, person.Deadline),
             }).ToList();
-        await InvitationStore.Add(work.Db, rows);
-        await work.WriteAuditEntry(TeamAction.InvitedCandidates, assessmentId, $"{rows.Count}");
+        await InvitationStore.Add(context.Db, rows);
+        await context.WriteAuditEntry(TeamAction.InvitedCandidates, assessmentId, $"{rows.Count}");
         return [.. rows.Zip(keys, (row, key) => new CandidateLink(row.Id, key))];
     }
 
@@ -145,16 +147,16 @@ public sealed class Candidates(TeamAuthorizer authorizer)
         CancellationToken cancel)
     {
         var result = await authorizer.Write(
-            user, teamId, TeamRight.Curate, work => InvitationStore.Apply(work, candidate, command), cancel);
+            user, teamId, TeamRight.Curate, context => InvitationStore.Apply(context, candidate, command), cancel);
         return result.Outcome;
     }
 
     private static async Task<List<Candidate>> LoadCandidates(
-        TeamContext work, IQueryable<CandidateRow> candidates, CancellationToken cancel)
+        TeamContext context, IQueryable<CandidateRow> candidates, CancellationToken cancel)
     {
-        var invitations = await InvitationRecord.Query(work.Db, candidates, work.Now)
+        var invitations = await InvitationRecord.Query(context.Db, candidates, context.Now)
             .OrderBy(invitation => invitation.Row.Number)
             .ToListAsync(cancel);
-        return invitations.ConvertAll(invitation => invitation.ToCandidate(work.Now));
+        return invitations.ConvertAll(invitation => invitation.ToCandidate(context.Now));
     }
 }

@@ -23,8 +23,8 @@ public sealed class DeletionRequests(ITransactionRunner transactions, TimeProvid
             {
                 var candidate = changed.Row;
                 var assessment = await db.Assessments.SingleAsync(row => row.Id == candidate.AssessmentId);
-                var work = new TeamContext(db, candidate.Id, assessment.TeamId, TeamRole.Viewer, now);
-                await TeamNotifications.NotifyOthers(work, NoticeKinds.DeletionAsked, assessment.Id);
+                var context = new TeamContext(db, candidate.Id, assessment.TeamId, TeamRole.Viewer, now);
+                await TeamNotifications.NotifyOthers(context, NoticeKinds.DeletionAsked, assessment.Id);
                 await db.SaveChangesAsync();
             }
 
@@ -35,11 +35,11 @@ public sealed class DeletionRequests(ITransactionRunner transactions, TimeProvid
     /// <summary>Lists a team's open deletion requests, oldest first.</summary>
     public Task<IReadOnlyList<DeletionRequest>?> ListOpen(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<DeletionRequest>>(user, teamId, TeamRight.Curate, async work =>
-            await work.Db.Candidates
+        authorizer.Read<IReadOnlyList<DeletionRequest>>(user, teamId, TeamRight.Curate, async context =>
+            await context.Db.Candidates
                 .Where(row => row.DeletionAskedAt != null)
                 .Join(
-                    work.Db.Assessments.Where(row => row.TeamId == teamId),
+                    context.Db.Assessments.Where(row => row.TeamId == teamId),
                     row => row.AssessmentId,
                     row => row.Id,
                     (row, assessment) => new { Row = row, Assessment = assessment })

@@ -12,28 +12,29 @@ internal sealed record EncryptedInvitation(byte[] Email, byte[] Key)
     /// <summary>Queues the candidates' invitations in order, if the team's quota allows that many.</summary>
     /// <param name="invitations">The encrypted invitations, or null if email isn't available.</param>
     public static async Task<EmailState> Enqueue(
-        TeamContext work, List<Guid> candidates, IReadOnlyList<EncryptedInvitation>? invitations)
+        TeamContext context, List<Guid> candidates, IReadOnlyList<EncryptedInvitation>? invitations)
     {
         var state = EmailState.NoServer;
         var keys = new Dictionary<Guid, byte[]>();
         if (invitations is not null)
         {
-            var isReserved = await InvitationEmails.TryReserveQuota(work, invitations.Count);
+            var isReserved = await InvitationEmails.TryReserveQuota(context, invitations.Count);
             state = isReserved ? EmailState.Waiting : EmailState.OverLimit;
             if (isReserved)
             {
                 foreach (var (id, (email, key)) in candidates.Zip(invitations))
                 {
-                    work.Db.Emails.Add(EmailQueue.CreateRow(email, work.Now, EmailQueue.MaxLifetime, candidate: id));
+                    context.Db.Emails.Add(
+                        EmailQueue.CreateRow(email, context.Now, EmailQueue.MaxLifetime, candidate: id));
                     keys[id] = key;
                 }
             }
         }
 
         await InvitationStore.Apply(
-            work.Db,
-            work.Db.Candidates.Where(row => candidates.Contains(row.Id)),
-            work.Now,
+            context.Db,
+            context.Db.Candidates.Where(row => candidates.Contains(row.Id)),
+            context.Now,
             invitation => invitation.RecordEmail(state, keys.GetValueOrDefault(invitation.Row.Id)));
         return state;
     }

@@ -116,12 +116,12 @@ public sealed class GradedAttempts(QuestionSnapshots questions, QuestionRevision
     /// <remarks>Attempts of deleted candidates are skipped.</remarks>
     /// <param name="only">Selects the questions whose answers to load.</param>
     internal async Task<List<StoredAttempts>> ListStored(
-        TeamContext work,
+        TeamContext context,
         IQueryable<AssessmentRow> assessments,
         Func<SnapshotItem, bool> only,
         CancellationToken cancel)
     {
-        var db = work.Db;
+        var db = context.Db;
         var rows = await (
             from assessment in assessments
             from version in db.SetVersions
@@ -136,7 +136,7 @@ public sealed class GradedAttempts(QuestionSnapshots questions, QuestionRevision
         var ids = rows.ConvertAll(row => row.Assessment.Id);
         var quizzes = ids.ConvertAll(GetQuizSlug);
         var finished =
-            QueryFinishedSessions(db, work.Now).Where(row => quizzes.Contains(row.Quiz)).Select(row => row.Id);
+            QueryFinishedSessions(db, context.Now).Where(row => quizzes.Contains(row.Quiz)).Select(row => row.Id);
         var hashes = rows.SelectMany(row => VersionMap.Of(row.Assessment).ListHashes(row.Set.Items.Where(only)))
             .ToList();
         var metadata = (await LoadMetadata(db, finished, cancel)).ToLookup(attempt => attempt.Candidate?.AssessmentId);

@@ -19,16 +19,16 @@ public static class InvitationEmails
     /// </summary>
     /// <remarks>Invitations, decisions, and samples each have a limit of their own.</remarks>
     internal static async Task<bool> TryReserveQuota(
-        TeamContext work, int count, TeamAction action = TeamAction.EmailedInvitations)
+        TeamContext context, int count, TeamAction action = TeamAction.EmailedInvitations)
     {
         var limit = action == TeamAction.EmailedSample ? SamplesPerDay : PerDay;
-        var owners = await QueryOwners(work.Db).Where(row => row.TeamId == work.TeamId)
+        var owners = await QueryOwners(context.Db).Where(row => row.TeamId == context.TeamId)
             .Select(row => row.UserId).OrderBy(owner => owner).ToListAsync();
         foreach (var owner in owners)
         {
             // The lock serializes concurrent quota checks.
-            await work.Db.LockUser(owner);
-            var remaining = limit - await CountRecentlySent(work, owner, action);
+            await context.Db.LockUser(owner);
+            var remaining = limit - await CountRecentlySent(context, owner, action);
             if (count > remaining)
             {
                 return false;
@@ -40,7 +40,7 @@ public static class InvitationEmails
             return false;
         }
 
-        await work.WriteAuditEntry(action, work.TeamId, count.ToString(CultureInfo.InvariantCulture));
+        await context.WriteAuditEntry(action, context.TeamId, count.ToString(CultureInfo.InvariantCulture));
         return true;
     }
 
@@ -48,14 +48,14 @@ public static class InvitationEmails
         db.Members.Where(row => row.Role == TeamRole.Owner);
 
     /// <summary>Returns the number of emails that an owner's teams sent in the last 24 hours.</summary>
-    private static async Task<int> CountRecentlySent(TeamContext work, Guid owner, TeamAction action)
+    private static async Task<int> CountRecentlySent(TeamContext context, Guid owner, TeamAction action)
     {
-        var owned = QueryOwners(work.Db).Where(row => row.UserId == owner).Select(row => row.TeamId);
-        var since = work.Now.AddDays(-1);
+        var owned = QueryOwners(context.Db).Where(row => row.UserId == owner).Select(row => row.TeamId);
+        var since = context.Now.AddDays(-1);
 
         // The log's key is a time-ordered ID, so a lower bound on the ID lets the database skip older entries.
         var minId = Guid.CreateVersion7(since);
-        var loggedCounts = await work.Db.AuditEntries
+        var loggedCounts = await context.Db.AuditEntries
             .Where(row => owned.Contains(row.TeamId)
                 && row.Id > minId
                 && row.Action == action

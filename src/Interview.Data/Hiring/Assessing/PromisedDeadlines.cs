@@ -11,12 +11,12 @@ public static class PromisedDeadlines
         person.Status is InvitationStatus.Invited or InvitationStatus.Undelivered && deadline < person.Deadline;
 
     internal static async Task<List<CandidateRow>> ListLosingTime(
-        TeamContext work, IQueryable<CandidateRow> invited, DateTimeOffset deadline)
+        TeamContext context, IQueryable<CandidateRow> invited, DateTimeOffset deadline)
     {
-        var records = await InvitationRecord.Query(work.Db, invited.Where(row => row.SessionId == null), work.Now)
+        var records = await InvitationRecord.Query(context.Db, invited.Where(row => row.SessionId == null), context.Now)
             .OrderBy(record => record.Row.Number)
             .ToListAsync();
-        return records.FindAll(record => record.ToCandidate(work.Now).LosesTimeTo(deadline))
+        return records.FindAll(record => record.ToCandidate(context.Now).LosesTimeTo(deadline))
             .ConvertAll(record => record.Row);
     }
 }

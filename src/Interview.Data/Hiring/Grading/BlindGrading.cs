@@ -16,21 +16,21 @@ public sealed class BlindGrading(
     /// <summary>Lists the assessments with answers that a member needs to grade, newest first.</summary>
     public Task<IReadOnlyList<PendingGrades>?> ListPending(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<PendingGrades>>(user, teamId, TeamRight.Review, async work =>
+        authorizer.Read<IReadOnlyList<PendingGrades>>(user, teamId, TeamRight.Review, async context =>
         {
-            var assessments = Graders.QueryAssignedAssessments(work).Where(row => row.Terms.KeepUntil > work.Now);
-            var large = await assessments.Where(row => work.Db.Candidates.Any(
+            var assessments = Graders.QueryAssignedAssessments(context).Where(row => row.Terms.KeepUntil > context.Now);
+            var large = await assessments.Where(row => context.Db.Candidates.Any(
                 candidate => candidate.AssessmentId == row.Id && candidate.Number > MaxBatchedCandidates))
                 .ToListAsync(cancel);
             var largeIds = large.ConvertAll(row => row.Id);
             var small = await gradedAttempts.ListStored(
-                work, assessments.Where(row => !largeIds.Contains(row.Id)), WrittenAnswers.MayNeedGrading, cancel);
+                context, assessments.Where(row => !largeIds.Contains(row.Id)), WrittenAnswers.MayNeedGrading, cancel);
             var counts = small.ToDictionary(
                 stored => stored.Assessment,
                 stored => stored.Grade(drawsVariants: false).Sum(graded => graded.ListAwaitingGrade(user).Count()));
             foreach (var row in large)
             {
-                counts[row] = (await cohorts.Load(work, row, cancel)).CountAwaitingGrade(user);
+                counts[row] = (await cohorts.Load(context, row, cancel)).CountAwaitingGrade(user);
             }
 
             return
@@ -45,16 +45,16 @@ public sealed class BlindGrading(
     /// <summary>Lists the answers that a member has graded or can grade, grouped by question in set order.</summary>
     public Task<IReadOnlyList<GradingBatch>?> ListByQuestion(
         Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<GradingBatch>?>(user, teamId, TeamRight.Review, async work =>
+        authorizer.Read<IReadOnlyList<GradingBatch>?>(user, teamId, TeamRight.Review, async context =>
         {
-            var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
+            var row = await context.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
             if (row is null)
             {
                 return null;
             }
 
-            var attempts = await written.Load(work.Db, row, work.Now, cancel);
-            return GroupByQuestion(await gradedAttempts.Revise(work.Db, attempts, cancel), user);
+            var attempts = await written.Load(context.Db, row, context.Now, cancel);
+            return GroupByQuestion(await gradedAttempts.Revise(context.Db, attempts, cancel), user);
         }, cancel);
 
     /// <summary>Saves or updates a member's grade for one answer, unless it needs no more grades.</summary>
@@ -67,17 +67,18 @@ public sealed class BlindGrading(
         Guid attempt,
         RubricGrade grade,
         CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Review, async work =>
+        authorizer.Write(user, teamId, TeamRight.Review, async context =>
         {
-            var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync();
+            var row = await context.QueryAssessment(assessment).SingleOrDefaultAsync();
             if (row is null)
             {
                 return TeamOutcome.NotFound;
             }
 
             // If two members submit the last grade concurrently, the lock lets the second see that it isn't needed.
-            await work.Db.LockSession(attempt);
-            if (await gradedAttempts.Load(work.Db, row, attempt, work.Now, CancellationToken.None) is not [var graded])
+            await context.Db.LockSession(attempt);
+            if (await gradedAttempts.Load(
+                context.Db, row, attempt, context.Now, CancellationToken.None) is not [var graded])
             {
                 return TeamOutcome.GradeNotNeeded;
             }
@@ -93,7 +94,7 @@ public sealed class BlindGrading(
                 return TeamOutcome.InvalidGrades;
             }
 
-            await GradeStore.Save(work, graded, grade);
+            await GradeStore.Save(context, graded, grade);
             return TeamOutcome.Succeeded;
         }, cancel);
 

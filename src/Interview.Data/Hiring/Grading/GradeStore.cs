@@ -15,33 +15,33 @@ internal static class GradeStore
 {
     /// <summary>Adds or replaces the member's grade for one answer, and writes an audit entry.</summary>
     /// <param name="attempt">The attempt before this grade is applied.</param>
-    public static async Task Save(TeamContext work, GradedAttempt attempt, RubricGrade grade)
+    public static async Task Save(TeamContext context, GradedAttempt attempt, RubricGrade grade)
     {
         var candidate = attempt.Candidate!;
-        var member = work.User;
+        var member = context.User;
         var answer = attempt.Items.Single(item => item.Index == grade.Index);
         var before = attempt.Items.Select(item => item.FindGradeBy(member)).OfType<RubricGrade>().ToList();
         var mergedGrades = before.Where(givenGrade => givenGrade.Index != grade.Index)
             .Append(grade with { IsThird = IsThirdGrade(answer, member) })
             .OrderBy(givenGrade => givenGrade.Index);
-        var reviewQuery = work.Db.Reviews.Where(row => row.CandidateId == candidate.Id && row.ReviewerId == member);
+        var reviewQuery = context.Db.Reviews.Where(row => row.CandidateId == candidate.Id && row.ReviewerId == member);
         var comment = await reviewQuery.Select(row => row.Comment).SingleOrDefaultAsync() ?? "";
         await reviewQuery.ExecuteDeleteAsync();
-        work.Db.Reviews.Add(new ReviewRow
+        context.Db.Reviews.Add(new ReviewRow
         {
             CandidateId = candidate.Id,
             ReviewerId = member,
             Grades = RubricGrade.Serialize(mergedGrades),
             Comment = comment,
-            At = work.Now,
+            At = context.Now,
         });
-        await Graders.TrySetGrader(work.Db, candidate.AssessmentId, member, shouldGrade: true);
-        await RequestThirdGrade(work, candidate.AssessmentId, answer, grade);
-        await FinalResultPublisher.FlagCandidate(work, candidate.Id);
+        await Graders.TrySetGrader(context.Db, candidate.AssessmentId, member, shouldGrade: true);
+        await RequestThirdGrade(context, candidate.AssessmentId, answer, grade);
+        await FinalResultPublisher.FlagCandidate(context, candidate.Id);
 
         // Omit the points and the candidate from the log, or an owner who grades could see what's meant to be blind.
         var isChange = answer.FindGradeBy(member) is not null;
-        await work.WriteAuditEntry(
+        await context.WriteAuditEntry(
             isChange ? TeamAction.ChangedMark : TeamAction.MarkedAnswers,
             candidate.AssessmentId,
             new AuditDetails { Detail = answer.Question.Title });
@@ -70,13 +70,13 @@ internal static class GradeStore
 
     /// <summary>Notifies the other graders if a grade differs too much from another reviewer's.</summary>
     private static async Task RequestThirdGrade(
-        TeamContext work, Guid assessment, AttemptItem answer, RubricGrade grade)
+        TeamContext context, Guid assessment, AttemptItem answer, RubricGrade grade)
     {
-        var others = answer.Grades.RemoveAll(givenGrade => givenGrade.Reviewer == work.User);
+        var others = answer.Grades.RemoveAll(givenGrade => givenGrade.Reviewer == context.User);
         if (others is [var other] && DoubleGrading.NeedThird(other.Grade.Found, grade.Found, answer.Rubric.Length))
         {
-            var graders = await Graders.QueryIds(work.Db, assessment).ToListAsync();
-            await TeamNotifications.NotifyGradesDue(work, assessment, graders.FindAll(id => id != other.Reviewer));
+            var graders = await Graders.QueryIds(context.Db, assessment).ToListAsync();
+            await TeamNotifications.NotifyGradesDue(context, assessment, graders.FindAll(id => id != other.Reviewer));
         }
     }
 

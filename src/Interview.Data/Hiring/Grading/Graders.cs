@@ -31,20 +31,20 @@ internal static class Graders
     }
 
     /// <summary>Queries the assessments for which <c>ListResponsible</c> includes the current member.</summary>
-    public static IQueryable<AssessmentRow> QueryAssignedAssessments(TeamContext work)
+    public static IQueryable<AssessmentRow> QueryAssignedAssessments(TeamContext context)
     {
-        var eligible = QueryWithReviewRight(work.Db).Where(member => member.TeamId == work.TeamId);
-        var isFallback = work.Role != TeamRole.Reviewer;
+        var eligible = QueryWithReviewRight(context.Db).Where(member => member.TeamId == context.TeamId);
+        var isFallback = context.Role != TeamRole.Reviewer;
         var assignments =
-            from assessment in work.QueryAssessments()
+            from assessment in context.QueryAssessments()
             from member in eligible
-            where work.Db.Graders
+            where context.Db.Graders
                 .Where(row => row.AssessmentId == assessment.Id && row.MemberId == member.UserId)
                 .Select(row => (bool?)row.IsGrader)
                 .FirstOrDefault() ?? member.Role == TeamRole.Reviewer
             select new { AssessmentId = assessment.Id, member.UserId };
-        return work.QueryAssessments().Where(assessment =>
-            assignments.Any(row => row.AssessmentId == assessment.Id && row.UserId == work.User)
+        return context.QueryAssessments().Where(assessment =>
+            assignments.Any(row => row.AssessmentId == assessment.Id && row.UserId == context.User)
             || (isFallback && !assignments.Any(row => row.AssessmentId == assessment.Id)));
     }
 
@@ -54,20 +54,20 @@ internal static class Graders
             row => row.Id == assessment && row.TeamId == member.TeamId));
 
     /// <summary>Determines whether only one team member is allowed to grade.</summary>
-    public static async Task<bool> HasSingleGrader(TeamContext work) =>
-        await QueryWithReviewRight(work.Db).CountAsync(member => member.TeamId == work.TeamId) < 2;
+    public static async Task<bool> HasSingleGrader(TeamContext context) =>
+        await QueryWithReviewRight(context.Db).CountAsync(member => member.TeamId == context.TeamId) < 2;
 
     /// <summary>
     /// Determines whether the current member grades, and has colleagues whose opinions could sway them.
     /// </summary>
-    public static async Task<bool> IsBlindGrader(TeamContext work, Guid assessment, CancellationToken cancel) =>
-        work.Role.Allows(TeamRight.Review)
-        && await QueryIds(work.Db, assessment).ContainsAsync(work.User, cancel)
-        && !await HasSingleGrader(work);
+    public static async Task<bool> IsBlindGrader(TeamContext context, Guid assessment, CancellationToken cancel) =>
+        context.Role.Allows(TeamRight.Review)
+        && await QueryIds(context.Db, assessment).ContainsAsync(context.User, cancel)
+        && !await HasSingleGrader(context);
 
     /// <summary>Determines whether <see cref="IsBlindGrader"/> holds for any member.</summary>
-    public static async Task<bool> HasBlindGrader(TeamContext work, Guid assessment, CancellationToken cancel) =>
-        await QueryIds(work.Db, assessment).AnyAsync(cancel) && !await HasSingleGrader(work);
+    public static async Task<bool> HasBlindGrader(TeamContext context, Guid assessment, CancellationToken cancel) =>
+        await QueryIds(context.Db, assessment).AnyAsync(cancel) && !await HasSingleGrader(context);
 
     /// <summary>Sets whether a member grades. Returns false if nothing changed.</summary>
     public static async Task<bool> TrySetGrader(InterviewDb db, Guid assessment, Guid member, bool shouldGrade)

@@ -12,15 +12,15 @@ public sealed class GradingTeams(TeamAuthorizer authorizer, WrittenAnswers writt
     /// <summary>Returns the graders' progress and rate of agreement for an assessment.</summary>
     public Task<GradingReport?> GetReport(
         Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
-        authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read(user, teamId, TeamRight.Read, async context =>
         {
-            var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
+            var row = await context.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
             if (row is null)
             {
                 return null;
             }
 
-            return await BuildReport(work, row, cancel);
+            return await BuildReport(context, row, cancel);
         }, cancel);
 
     /// <summary>
@@ -33,43 +33,43 @@ public sealed class GradingTeams(TeamAuthorizer authorizer, WrittenAnswers writt
         Guid grader,
         bool isWanted,
         CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Review, async work =>
+        authorizer.Write(user, teamId, TeamRight.Review, async context =>
         {
             var removesAnother = !isWanted && grader != user;
             if (removesAnother
-                || !await work.QueryAssessment(assessment).AnyAsync()
-                || !await Graders.QueryEligible(work.Db, assessment).AnyAsync(member => member.UserId == grader))
+                || !await context.QueryAssessment(assessment).AnyAsync()
+                || !await Graders.QueryEligible(context.Db, assessment).AnyAsync(member => member.UserId == grader))
             {
                 return TeamOutcome.NotFound;
             }
 
-            if (!await Graders.TrySetGrader(work.Db, assessment, grader, isWanted))
+            if (!await Graders.TrySetGrader(context.Db, assessment, grader, isWanted))
             {
                 return TeamOutcome.Succeeded;
             }
 
-            await TeamNotifications.NotifyGradesDue(work, assessment, [grader]);
+            await TeamNotifications.NotifyGradesDue(context, assessment, [grader]);
             var addition = grader == user ? TeamAction.StartedMarking : TeamAction.AskedMarker;
-            await work.WriteAuditEntry(isWanted ? addition : TeamAction.StoppedMarking, assessment);
+            await context.WriteAuditEntry(isWanted ? addition : TeamAction.StoppedMarking, assessment);
             return TeamOutcome.Succeeded;
         }, cancel);
 
     /// <summary>Sets whether one grade per answer is enough. Existing grades still count.</summary>
     public Task<TeamOutcome> SetOneReviewer(
         Guid user, Guid teamId, Guid assessment, bool isWanted, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
-            var updated = await work.QueryAssessment(assessment).Where(row => row.HasOneReviewer != isWanted)
+            var updated = await context.QueryAssessment(assessment).Where(row => row.HasOneReviewer != isWanted)
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.HasOneReviewer, isWanted));
             if (updated == 0)
             {
-                var exists = await work.QueryAssessment(assessment).AnyAsync();
+                var exists = await context.QueryAssessment(assessment).AnyAsync();
                 return exists ? TeamOutcome.Succeeded : TeamOutcome.NotFound;
             }
 
-            await FinalResultPublisher.FlagAssessment(work, assessment);
+            await FinalResultPublisher.FlagAssessment(context, assessment);
             var details = new AuditDetails { Before = isWanted ? "2" : "1", After = isWanted ? "1" : "2" };
-            await work.WriteAuditEntry(TeamAction.SetReviewers, assessment, details);
+            await context.WriteAuditEntry(TeamAction.SetReviewers, assessment, details);
             return TeamOutcome.Succeeded;
         }, cancel);
 
@@ -98,20 +98,21 @@ public sealed class GradingTeams(TeamAuthorizer authorizer, WrittenAnswers writt
             .Average(pair => (double?)(pair.One.Grade.Found.Length - pair.Other.Grade.Found.Length));
     }
 
-    private async Task<GradingReport> BuildReport(TeamContext work, AssessmentRow assessment, CancellationToken cancel)
+    private async Task<GradingReport> BuildReport(
+        TeamContext context, AssessmentRow assessment, CancellationToken cancel)
     {
-        var attempts = await written.Load(work.Db, assessment, work.Now, cancel);
+        var attempts = await written.Load(context.Db, assessment, context.Now, cancel);
         var answers = attempts.SelectMany(attempt => attempt.Items).Where(item => item.TakesGrades).ToList();
-        var graders = await Graders.QueryIds(work.Db, assessment.Id).ToHashSetAsync(cancel);
-        var members = await Graders.QueryEligible(work.Db, assessment.Id)
+        var graders = await Graders.QueryIds(context.Db, assessment.Id).ToHashSetAsync(cancel);
+        var members = await Graders.QueryEligible(context.Db, assessment.Id)
             .OrderBy(member => member.JoinedAt)
             .Join(
-                work.Db.Accounts,
+                context.Db.Accounts,
                 member => member.UserId,
                 account => account.Id,
                 (_, account) => new { account.Id, account.Email })
             .ToListAsync(cancel);
-        var blindGrader = graders.Contains(work.User) ? work.User : (Guid?)null;
+        var blindGrader = graders.Contains(context.User) ? context.User : (Guid?)null;
         var pairs = ListGradePairs(answers, blindGrader);
         var progress = members.Select(member => new GraderProgress(
             member.Id,

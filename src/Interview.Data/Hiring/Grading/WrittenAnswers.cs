@@ -15,25 +15,25 @@ public sealed class WrittenAnswers(GradedAttempts attempts)
 
     /// <summary>Returns the given candidates whom the member must grade before seeing others' feedback.</summary>
     internal async Task<HashSet<Guid>> ListBlindCandidates(
-        TeamContext work, IQueryable<CandidateRow> candidates, CancellationToken cancel)
+        TeamContext context, IQueryable<CandidateRow> candidates, CancellationToken cancel)
     {
-        if (!work.Role.Allows(TeamRight.Review))
+        if (!context.Role.Allows(TeamRight.Review))
         {
             return [];
         }
 
         var hidden = new HashSet<Guid>();
         var assessmentIds = candidates.Select(candidateRow => candidateRow.AssessmentId);
-        var assessments = await work.Db.Assessments.Where(row => assessmentIds.Contains(row.Id)).ToListAsync(cancel);
+        var assessments = await context.Db.Assessments.Where(row => assessmentIds.Contains(row.Id)).ToListAsync(cancel);
         foreach (var assessment in assessments)
         {
-            if (await Graders.IsBlindGrader(work, assessment.Id, cancel))
+            if (await Graders.IsBlindGrader(context, assessment.Id, cancel))
             {
-                var sessionIds = GradedAttempts.QueryFinishedIds(work.Db, assessment.Id, work.Now)
+                var sessionIds = GradedAttempts.QueryFinishedIds(context.Db, assessment.Id, context.Now)
                     .Where(session => candidates.Any(candidateRow => candidateRow.SessionId == session));
-                var finished = await Load(work.Db, assessment, sessionIds, cancel);
+                var finished = await Load(context.Db, assessment, sessionIds, cancel);
                 hidden.UnionWith(finished
-                    .Where(attempt => attempt.ListAwaitingGrade(work.User).Any())
+                    .Where(attempt => attempt.ListAwaitingGrade(context.User).Any())
                     .Select(attempt => attempt.Candidate!.Id));
             }
         }

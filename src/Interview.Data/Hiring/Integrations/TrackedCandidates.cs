@@ -12,15 +12,15 @@ public sealed class TrackedCandidates(TeamAuthorizer authorizer)
     /// <remarks>Manually sent invitations also match, so that no one gets a second attempt by accident.</remarks>
     public Task<Tracking?> Link(
         Guid user, Guid teamId, Guid assessment, Application application, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
-            if (!await work.QueryAssessment(assessment).AnyAsync())
+            if (!await context.QueryAssessment(assessment).AnyAsync())
             {
                 return null;
             }
 
-            await work.Lock();
-            var invited = await work.Db.QuerySeriesCandidates(assessment)
+            await context.Lock();
+            var invited = await context.Db.QuerySeriesCandidates(assessment)
                 .Where(row => row.KeyHash != null && !row.IsColleague)
                 .OrderByDescending(row => row.Number)
                 .ToListAsync();
@@ -43,7 +43,7 @@ public sealed class TrackedCandidates(TeamAuthorizer authorizer)
                 return new Tracking(TrackingState.OtherAddress, invitation.Id);
             }
 
-            return await LinkApplication(work, invitation, application);
+            return await LinkApplication(context, invitation, application);
 
             bool HasSameEmail(CandidateRow row) => row.HasEmail(application.Email);
         }, cancel);
@@ -51,35 +51,35 @@ public sealed class TrackedCandidates(TeamAuthorizer authorizer)
     /// <summary>Returns a candidate's assessment ID, or null if they aren't found or are a colleague.</summary>
     public Task<Guid?> FindAssessment(
         Guid user, Guid teamId, Guid candidate, CancellationToken cancel = default) =>
-        authorizer.Read(user, teamId, TeamRight.Curate, work => work.QueryCandidate(candidate)
+        authorizer.Read(user, teamId, TeamRight.Curate, context => context.QueryCandidate(candidate)
             .Where(row => !row.IsColleague)
             .Select(row => (Guid?)row.AssessmentId)
             .SingleOrDefaultAsync(cancel), cancel);
 
     /// <summary>Stops sending a candidate's updates to the applicant tracking system.</summary>
     public Task<TeamOutcome> Unlink(Guid user, Guid teamId, Guid candidate, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
-            var updated = await InvitationStore.ClearTracker(work.QueryCandidate(candidate));
+            var updated = await InvitationStore.ClearTracker(context.QueryCandidate(candidate));
             return updated == 1 ? TeamOutcome.Succeeded : TeamOutcome.NotFound;
         }, cancel);
 
     private static async Task<Tracking> LinkApplication(
-        TeamContext work, CandidateRow invitation, Application application)
+        TeamContext context, CandidateRow invitation, Application application)
     {
         if (invitation.Tracker != application.Tracker || invitation.TrackerAddress != application.Address)
         {
-            var candidateQuery = work.QueryCandidate(invitation.Id);
+            var candidateQuery = context.QueryCandidate(invitation.Id);
             await InvitationStore.SetTracker(candidateQuery, application);
-            await FinalResultPublisher.FlagCandidate(work, invitation.Id);
-            await work.WriteAuditEntry(TeamAction.TrackedCandidate, invitation.Id, $"{application.Tracker}");
+            await FinalResultPublisher.FlagCandidate(context, invitation.Id);
+            await context.WriteAuditEntry(TeamAction.TrackedCandidate, invitation.Id, $"{application.Tracker}");
             var linked = await candidateQuery.SingleAsync();
             var hasProgressToReport =
                 linked.NotifiedResult is not null || linked.PublishedStatus != InvitationStatus.Invited;
             if (hasProgressToReport)
             {
                 var type = linked.NotifiedResult is null ? WebhookEvents.InvitationUpdated : WebhookEvents.ResultFinal;
-                await WebhookEvents.NotifyTracker(work.Db, type, linked, work.Now);
+                await WebhookEvents.NotifyTracker(context.Db, type, linked, context.Now);
             }
         }
 

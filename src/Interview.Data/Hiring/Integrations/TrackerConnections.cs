@@ -34,22 +34,22 @@ public sealed class TrackerConnections(
     {
         var key = ApiKeys.Generate();
         var encrypted = _protector.Protect(secret ?? key);
-        return authorizer.Write<TeamResult<string>>(user, teamId, TeamRight.Manage, async work =>
+        return authorizer.Write<TeamResult<string>>(user, teamId, TeamRight.Manage, async context =>
         {
             if (!Enum.IsDefined(tracker))
             {
                 return TeamOutcome.InvalidChoice;
             }
 
-            return await ReplaceConnection(work, tracker, address, key, encrypted);
+            return await ReplaceConnection(context, tracker, address, key, encrypted);
         }, cancel);
     }
 
     /// <summary>Lists a team's connected applicant tracking systems.</summary>
     public Task<IReadOnlyList<TrackerConnection>?> ListForTeam(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<TrackerConnection>>(user, teamId, TeamRight.Manage, async work =>
-            await WebhookEndpoints.QueryWithTrackers(work)
+        authorizer.Read<IReadOnlyList<TrackerConnection>>(user, teamId, TeamRight.Manage, async context =>
+            await WebhookEndpoints.QueryWithTrackers(context)
                 .Where(row => row.Tracker != null)
                 .Select(row => new TrackerConnection(row.Tracker!.Value, row.Id, row.CreatedAt))
                 .ToListAsync(cancel), cancel);
@@ -101,32 +101,32 @@ public sealed class TrackerConnections(
     }
 
     private static async Task<TeamResult<string>> ReplaceConnection(
-        TeamContext work, Tracker tracker, string address, string key, string encryptedSecret)
+        TeamContext context, Tracker tracker, string address, string key, string encryptedSecret)
     {
-        await work.Lock();
-        var previous = await WebhookEndpoints.QueryWithTrackers(work)
+        await context.Lock();
+        var previous = await WebhookEndpoints.QueryWithTrackers(context)
             .SingleOrDefaultAsync(row => row.Tracker == tracker);
-        var added = await ApiKeys.Add(work, $"{tracker}", Scopes, key);
+        var added = await ApiKeys.Add(context, $"{tracker}", Scopes, key);
         if (added is not { Succeeded: true, Value: var id })
         {
             return added.Outcome;
         }
 
-        work.Db.Webhooks.Add(new WebhookRow
+        context.Db.Webhooks.Add(new WebhookRow
         {
             Id = id,
-            TeamId = work.TeamId,
+            TeamId = context.TeamId,
             Address = address,
             Secret = encryptedSecret,
             Tracker = tracker,
-            CreatedAt = work.Now,
+            CreatedAt = context.Now,
         });
-        await work.WriteAuditEntry(TeamAction.ConnectedTracker, id, $"{tracker}");
+        await context.WriteAuditEntry(TeamAction.ConnectedTracker, id, $"{tracker}");
         if (previous is not null)
         {
-            await work.Db.Deliveries.Where(row => row.WebhookId == previous.Id)
+            await context.Db.Deliveries.Where(row => row.WebhookId == previous.Id)
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.WebhookId, id));
-            await ApiKeys.Withdraw(work, previous.Id);
+            await ApiKeys.Withdraw(context, previous.Id);
         }
 
         return key;

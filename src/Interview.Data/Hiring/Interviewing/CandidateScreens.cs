@@ -21,13 +21,13 @@ public sealed class CandidateScreens(
     /// <summary>Shows a question, or none, and starts the clock if it isn't running or should restart.</summary>
     public Task<TeamOutcome> Show(
         Guid user, Guid teamId, Guid interview, ScreenChange change, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Read, work =>
-            LiveInterviewControls.Change(work, interview, async found =>
+        authorizer.Write(user, teamId, TeamRight.Read, context =>
+            LiveInterviewControls.Change(context, interview, async found =>
             {
-                await EnsureRunning(work, found);
-                await LiveInterviewControls.Query(work, found).ExecuteUpdateAsync(rows => rows
-                    .SetProperty(row => row.StartedAt, row => change.RestartsClock ? work.Now : row.StartedAt)
-                    .SetProperty(row => row.ShownAt, work.Now)
+                await EnsureRunning(context, found);
+                await LiveInterviewControls.Query(context, found).ExecuteUpdateAsync(rows => rows
+                    .SetProperty(row => row.StartedAt, row => change.RestartsClock ? context.Now : row.StartedAt)
+                    .SetProperty(row => row.ShownAt, context.Now)
                     .SetProperty(row => row.ShownIndex, change.Index)
                     .SetProperty(row => row.ShowsWidget, change.ShowsWidget));
                 return TeamOutcome.Succeeded;
@@ -36,16 +36,16 @@ public sealed class CandidateScreens(
     /// <summary>Shows or hides the whiteboard. Hiding it keeps the drawing.</summary>
     public Task<TeamOutcome> ShowBoard(
         Guid user, Guid teamId, Guid interview, bool isShown, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Read, work =>
-            LiveInterviewControls.Change(work, interview, async found =>
+        authorizer.Write(user, teamId, TeamRight.Read, context =>
+            LiveInterviewControls.Change(context, interview, async found =>
             {
-                await EnsureRunning(work, found);
-                await LiveInterviewControls.Query(work, found)
+                await EnsureRunning(context, found);
+                await LiveInterviewControls.Query(context, found)
                     .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ShowsBoard, isShown));
-                if (!await work.Db.InterviewBoards.AnyAsync(row => row.InterviewId == interview))
+                if (!await context.Db.InterviewBoards.AnyAsync(row => row.InterviewId == interview))
                 {
-                    work.Db.InterviewBoards.Add(new() { InterviewId = interview, Drawing = "", Number = 0 });
-                    await work.Db.SaveChangesAsync();
+                    context.Db.InterviewBoards.Add(new() { InterviewId = interview, Drawing = "", Number = 0 });
+                    await context.Db.SaveChangesAsync();
                 }
 
                 return TeamOutcome.Succeeded;
@@ -54,19 +54,20 @@ public sealed class CandidateScreens(
     /// <summary>Returns an interview's screen, with the drawing even if the whiteboard is hidden.</summary>
     public Task<CandidateScreen?> FindForMember(
         Guid user, Guid teamId, Guid interview, CancellationToken cancel = default) =>
-        authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read(user, teamId, TeamRight.Read, async context =>
         {
-            var found = await work.QueryInterviews().SingleOrDefaultAsync(row => row.Id == interview, cancel);
+            var found = await context.QueryInterviews().SingleOrDefaultAsync(row => row.Id == interview, cancel);
             if (found is null)
             {
                 return null;
             }
 
-            var canRun = await LiveInterviewPanels.QueryControlled(work).AnyAsync(row => row.Id == interview, cancel);
-            var screen = await Load(work.Db, found, cancel);
+            var canRun = await LiveInterviewPanels.QueryControlled(context)
+                .AnyAsync(row => row.Id == interview, cancel);
+            var screen = await Load(context.Db, found, cancel);
             return screen with
             {
-                Board = await LoadBoard(work.Db, interview, cancel),
+                Board = await LoadBoard(context.Db, interview, cancel),
                 Key = canRun ? found.Key : null,
             };
         }, cancel);
@@ -152,12 +153,12 @@ public sealed class CandidateScreens(
         ?? Draft.None;
 
     /// <summary>Starts the clock, or resumes an interview that has ended, with an empty screen.</summary>
-    private static async Task EnsureRunning(TeamContext work, LiveInterviewRow interview)
+    private static async Task EnsureRunning(TeamContext context, LiveInterviewRow interview)
     {
-        var query = LiveInterviewControls.Query(work, interview);
+        var query = LiveInterviewControls.Query(context, interview);
         if (interview.StartedAt is null)
         {
-            await query.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.StartedAt, work.Now));
+            await query.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.StartedAt, context.Now));
         }
 
         if (interview.EndedAt is not null)
@@ -167,7 +168,7 @@ public sealed class CandidateScreens(
                 .SetProperty(row => row.ShownIndex, (int?)null)
                 .SetProperty(row => row.ShowsWidget, false)
                 .SetProperty(row => row.ShowsBoard, false));
-            await work.WriteAuditEntry(TeamAction.ResumedInterview, interview.CandidateId);
+            await context.WriteAuditEntry(TeamAction.ResumedInterview, interview.CandidateId);
         }
     }
 

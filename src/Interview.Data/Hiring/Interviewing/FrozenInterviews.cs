@@ -13,23 +13,24 @@ public sealed class FrozenInterviews(TeamAuthorizer authorizer, WrittenAnswers w
     /// <summary>Lists a candidate's frozen interviews, oldest first.</summary>
     public Task<IReadOnlyList<FrozenInterview>?> ListForCandidate(
         Guid user, Guid teamId, Guid candidate, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<FrozenInterview>?>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyList<FrozenInterview>?>(user, teamId, TeamRight.Read, async context =>
         {
-            var candidates = work.QueryCandidate(candidate);
-            return await candidates.AnyAsync(cancel) ? await LoadVisible(work, candidates, cancel) : null;
+            var candidates = context.QueryCandidate(candidate);
+            return await candidates.AnyAsync(cancel) ? await LoadVisible(context, candidates, cancel) : null;
         }, cancel);
 
     /// <summary>Lists the frozen interviews of an assessment's candidates, oldest first.</summary>
     public Task<IReadOnlyList<FrozenInterview>?> ListForAssessment(
         Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<FrozenInterview>?>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyList<FrozenInterview>?>(user, teamId, TeamRight.Read, async context =>
         {
-            if (!await work.QueryAssessment(assessment).AnyAsync(cancel))
+            if (!await context.QueryAssessment(assessment).AnyAsync(cancel))
             {
                 return null;
             }
 
-            return await LoadVisible(work, work.Db.Candidates.Where(row => row.AssessmentId == assessment), cancel);
+            return await LoadVisible(
+                context, context.Db.Candidates.Where(row => row.AssessmentId == assessment), cancel);
         }, cancel);
 
     internal static IQueryable<LiveInterviewRow> Query(InterviewDb db) =>
@@ -88,12 +89,12 @@ public sealed class FrozenInterviews(TeamAuthorizer authorizer, WrittenAnswers w
 
     /// <summary>Loads the candidates' interviews that the member may see, oldest first.</summary>
     internal async Task<IReadOnlyList<FrozenInterview>> LoadVisible(
-        TeamContext work, IQueryable<CandidateRow> candidates, CancellationToken cancel)
+        TeamContext context, IQueryable<CandidateRow> candidates, CancellationToken cancel)
     {
-        var rows = Query(work.Db).Where(row => candidates.Any(candidate => candidate.Id == row.CandidateId));
+        var rows = Query(context.Db).Where(row => candidates.Any(candidate => candidate.Id == row.CandidateId));
         var interviewed = candidates.Where(candidate => rows.Any(row => row.CandidateId == candidate.Id));
-        var hidden = await written.ListBlindCandidates(work, interviewed, cancel);
-        var visible = rows.Where(row => row.CreatedBy == work.User || !hidden.Contains(row.CandidateId));
-        return await Load(work.Db, visible, work.Role.Allows(TeamRight.Review) ? work.User : null, cancel);
+        var hidden = await written.ListBlindCandidates(context, interviewed, cancel);
+        var visible = rows.Where(row => row.CreatedBy == context.User || !hidden.Contains(row.CandidateId));
+        return await Load(context.Db, visible, context.Role.Allows(TeamRight.Review) ? context.User : null, cancel);
     }
 }

@@ -20,37 +20,37 @@ public sealed class InterviewDecisions(TeamAuthorizer authorizer, WrittenAnswers
         string reason,
         CancellationToken cancel = default) =>
         authorizer.Write(
-            user, teamId, TeamRight.Curate, work => SaveAll(work, interviewIds, decision, reason), cancel);
+            user, teamId, TeamRight.Curate, context => SaveAll(context, interviewIds, decision, reason), cancel);
 
     /// <summary>Lists an interview's decisions, newest first, or none while they're hidden from the member.</summary>
     public Task<IReadOnlyList<DecisionEntry>?> ListForInterview(
         Guid user, Guid teamId, Guid interview, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<DecisionEntry>?>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyList<DecisionEntry>?>(user, teamId, TeamRight.Read, async context =>
         {
-            var rows = work.QueryInterviews().Where(row => row.Id == interview);
-            if (await QueryCandidates(work, rows).SingleOrDefaultAsync(cancel) is not { } candidate)
+            var rows = context.QueryInterviews().Where(row => row.Id == interview);
+            if (await QueryCandidates(context, rows).SingleOrDefaultAsync(cancel) is not { } candidate)
             {
                 return null;
             }
 
-            var visible = await ExcludeBlind(work, rows, cancel);
-            if (!work.CanSee(candidate.AssessmentId) || !await visible.AnyAsync(cancel))
+            var visible = await ExcludeBlind(context, rows, cancel);
+            if (!context.CanSee(candidate.AssessmentId) || !await visible.AnyAsync(cancel))
             {
                 return [];
             }
 
-            return await LoadHistory(work.Db, interview, cancel);
+            return await LoadHistory(context.Db, interview, cancel);
         }, cancel);
 
     /// <summary>Counts each set's finished interviews that are waiting for the member's decision.</summary>
     public Task<IReadOnlyList<InterviewCount>?> CountUndecided(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<InterviewCount>>(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Read<IReadOnlyList<InterviewCount>>(user, teamId, TeamRight.Curate, async context =>
         {
-            var undecided = LiveInterviewPanels.QueryFinished(work)
+            var undecided = LiveInterviewPanels.QueryFinished(context)
                 .Where(row => row.Decision == Decision.Open)
-                .Where(row => work.Db.Candidates.Any(person => person.Id == row.CandidateId && person.Name != null));
-            return await InterviewCount.Load(work.Db, await ExcludeBlind(work, undecided, cancel), cancel);
+                .Where(row => context.Db.Candidates.Any(person => person.Id == row.CandidateId && person.Name != null));
+            return await InterviewCount.Load(context.Db, await ExcludeBlind(context, undecided, cancel), cancel);
         }, cancel);
 
     /// <summary>Loads an interview's decisions, newest first.</summary>
@@ -66,26 +66,26 @@ public sealed class InterviewDecisions(TeamAuthorizer authorizer, WrittenAnswers
 
     /// <summary>Saves a decision on interviews, logs it, and notifies the team's systems.</summary>
     internal static async Task Save(
-        TeamContext work, List<LiveInterviewRow> interviews, Decision decision, string reason)
+        TeamContext context, List<LiveInterviewRow> interviews, Decision decision, string reason)
     {
         var records = interviews.ConvertAll(interview => interview.CandidateId);
-        var id = await DecisionIds.PlaceLast(work, records, Guid.CreateVersion7(work.Now));
+        var id = await DecisionIds.PlaceLast(context, records, Guid.CreateVersion7(context.Now));
         foreach (var interview in interviews)
         {
-            await LiveInterviewControls.Query(work, interview).ExecuteUpdateAsync(rows => rows
+            await LiveInterviewControls.Query(context, interview).ExecuteUpdateAsync(rows => rows
                 .SetProperty(row => row.Decision, decision)
                 .SetProperty(row => row.DismissedDecision, (Decision?)null));
-            work.Db.InterviewDecisions.Add(new InterviewDecisionRow
+            context.Db.InterviewDecisions.Add(new InterviewDecisionRow
             {
                 InterviewId = interview.Id,
                 Id = id,
-                By = work.User,
+                By = context.User,
                 Decision = decision,
                 Reason = reason,
-                At = work.Now,
+                At = context.Now,
             });
-            var set = work.QuerySets().Where(row => row.Id == interview.SetId);
-            await work.WriteAuditEntry(TeamAction.DecidedInterview, interview.CandidateId, new AuditDetails
+            var set = context.QuerySets().Where(row => row.Id == interview.SetId);
+            await context.WriteAuditEntry(TeamAction.DecidedInterview, interview.CandidateId, new AuditDetails
             {
                 Detail = await set.Select(row => row.Title).SingleAsync(),
                 Before = $"{interview.Decision}",
@@ -94,12 +94,12 @@ public sealed class InterviewDecisions(TeamAuthorizer authorizer, WrittenAnswers
             });
         }
 
-        await DecisionMessageWriter.CancelOutdatedEmails(work, records);
-        await DecisionEvents.PublishForInterviews(work, interviews.ConvertAll(interview => interview.Id), decision);
+        await DecisionMessageWriter.CancelOutdatedEmails(context, records);
+        await DecisionEvents.PublishForInterviews(context, interviews.ConvertAll(interview => interview.Id), decision);
     }
 
     internal async Task<TeamOutcome> SaveAll(
-        TeamContext work, IReadOnlyCollection<Guid> interviewIds, Decision decision, string reason)
+        TeamContext context, IReadOnlyCollection<Guid> interviewIds, Decision decision, string reason)
     {
         var ids = interviewIds.Distinct().ToList();
         if (CandidateDecisions.FindRefusal(decision, reason, ids.Count) is { } refusal)
@@ -107,20 +107,20 @@ public sealed class InterviewDecisions(TeamAuthorizer authorizer, WrittenAnswers
             return refusal;
         }
 
-        await work.Lock();
-        var interviews = await LoadDecidable(work, ids);
+        await context.Lock();
+        var interviews = await LoadDecidable(context, ids);
         if (interviews.Value is { } rows)
         {
-            await Save(work, rows, decision, reason.Trim());
+            await Save(context, rows, decision, reason.Trim());
         }
 
         return interviews.Outcome;
     }
 
     /// <summary>Loads interviews, or says why the member can't decide on one of them.</summary>
-    internal async Task<TeamResult<List<LiveInterviewRow>>> LoadDecidable(TeamContext work, List<Guid> ids)
+    internal async Task<TeamResult<List<LiveInterviewRow>>> LoadDecidable(TeamContext context, List<Guid> ids)
     {
-        var query = work.QueryInterviews().Where(row => ids.Contains(row.Id));
+        var query = context.QueryInterviews().Where(row => ids.Contains(row.Id));
         var rows = await query.OrderBy(row => row.Id).ToListAsync();
         if (rows.Count != ids.Count)
         {
@@ -132,31 +132,31 @@ public sealed class InterviewDecisions(TeamAuthorizer authorizer, WrittenAnswers
             return TeamOutcome.InterviewCanceled;
         }
 
-        var candidates = QueryCandidates(work, query);
+        var candidates = QueryCandidates(context, query);
         if (await candidates.AnyAsync(row => row.Name == null))
         {
             return TeamOutcome.DataDeleted;
         }
 
-        var unscored = await LiveInterviewPanels.ListUnscoredCandidates(work, CancellationToken.None);
+        var unscored = await LiveInterviewPanels.ListUnscoredCandidates(context, CancellationToken.None);
         if (rows.Exists(row => unscored.Contains(row.CandidateId)))
         {
             return TeamOutcome.ScorecardRequired;
         }
 
-        var ungraded = await written.ListBlindCandidates(work, candidates, CancellationToken.None);
+        var ungraded = await written.ListBlindCandidates(context, candidates, CancellationToken.None);
         return ungraded.Count > 0 ? TeamOutcome.GradesRequired : rows;
     }
 
     /// <summary>Leaves out the interviews of those whom the member still has to grade or score.</summary>
     private async Task<IQueryable<LiveInterviewRow>> ExcludeBlind(
-        TeamContext work, IQueryable<LiveInterviewRow> rows, CancellationToken cancel)
+        TeamContext context, IQueryable<LiveInterviewRow> rows, CancellationToken cancel)
     {
-        var ungraded = await written.ListBlindCandidates(work, QueryCandidates(work, rows), cancel);
-        var hidden = ungraded.Union(await LiveInterviewPanels.ListUnscoredCandidates(work, cancel)).ToList();
+        var ungraded = await written.ListBlindCandidates(context, QueryCandidates(context, rows), cancel);
+        var hidden = ungraded.Union(await LiveInterviewPanels.ListUnscoredCandidates(context, cancel)).ToList();
         return rows.Where(row => !hidden.Contains(row.CandidateId));
     }
 
-    private static IQueryable<CandidateRow> QueryCandidates(TeamContext work, IQueryable<LiveInterviewRow> rows) =>
-        work.Db.Candidates.Where(candidate => rows.Select(row => row.CandidateId).Contains(candidate.Id));
+    private static IQueryable<CandidateRow> QueryCandidates(TeamContext context, IQueryable<LiveInterviewRow> rows) =>
+        context.Db.Candidates.Where(candidate => rows.Select(row => row.CandidateId).Contains(candidate.Id));
 }

@@ -15,22 +15,22 @@ internal static class InterviewTestMatcher
 {
     /// <summary>Returns the ID of the test's record for each of a team's interviews that has one.</summary>
     public static Task<Dictionary<Guid, Guid>> Match(
-        TeamContext work, IQueryable<LiveInterviewRow> interviews, CancellationToken cancel) =>
-        Match(work, interviews, includesNextStage: false, cancel);
+        TeamContext context, IQueryable<LiveInterviewRow> interviews, CancellationToken cancel) =>
+        Match(context, interviews, includesNextStage: false, cancel);
 
     /// <summary>Also matches an interview that the person passed with a test that they were invited to later.</summary>
     public static Task<Dictionary<Guid, Guid>> MatchWithNextStage(
-        TeamContext work, IQueryable<LiveInterviewRow> interviews, CancellationToken cancel) =>
-        Match(work, interviews, includesNextStage: true, cancel);
+        TeamContext context, IQueryable<LiveInterviewRow> interviews, CancellationToken cancel) =>
+        Match(context, interviews, includesNextStage: true, cancel);
 
     private static async Task<Dictionary<Guid, Guid>> Match(
-        TeamContext work, IQueryable<LiveInterviewRow> interviews, bool includesNextStage, CancellationToken cancel)
+        TeamContext context, IQueryable<LiveInterviewRow> interviews, bool includesNextStage, CancellationToken cancel)
     {
         var found = await (
             from row in interviews
-            join record in work.Db.Candidates on row.CandidateId equals record.Id
-            join assessment in work.Db.Assessments on record.AssessmentId equals assessment.Id
-            let decidedAt = work.Db.InterviewDecisions.Where(entry => entry.InterviewId == row.Id)
+            join record in context.Db.Candidates on row.CandidateId equals record.Id
+            join assessment in context.Db.Assessments on record.AssessmentId equals assessment.Id
+            let decidedAt = context.Db.InterviewDecisions.Where(entry => entry.InterviewId == row.Id)
                 .Min(entry => (DateTimeOffset?)entry.At)
             select new { row.Id, row.CandidateId, row.SetId, row.Decision, assessment.IsInterviewOnly, decidedAt })
             .ToListAsync(cancel);
@@ -40,12 +40,12 @@ internal static class InterviewTestMatcher
             return matches;
         }
 
-        var tests = await LoadTestsByRecord(work, cancel);
+        var tests = await LoadTestsByRecord(context, cancel);
         foreach (var interview in found.Where(row => row.IsInterviewOnly))
         {
             var allowsLater = includesNextStage && interview.Decision == Decision.Advance;
             var best = tests[interview.CandidateId]
-                .Where(test => allowsLater || DecisionIds.GetTime(test.Id) <= (interview.decidedAt ?? work.Now))
+                .Where(test => allowsLater || DecisionIds.GetTime(test.Id) <= (interview.decidedAt ?? context.Now))
                 .MaxBy(test => (test.SetId == interview.SetId, test.Id < interview.Id, test.IsStarted, test.Id));
             if (best is not null)
             {
@@ -57,17 +57,17 @@ internal static class InterviewTestMatcher
     }
 
     /// <summary>Loads a person's tests for each of their records, if they have several records.</summary>
-    private static async Task<ILookup<Guid, Test>> LoadTestsByRecord(TeamContext work, CancellationToken cancel)
+    private static async Task<ILookup<Guid, Test>> LoadTestsByRecord(TeamContext context, CancellationToken cancel)
     {
-        var connected = CandidateIdentity.QueryConnected(work);
+        var connected = CandidateIdentity.QueryConnected(context);
         var tests = await (
             from row in connected
-            join assessment in work.Db.Assessments on row.AssessmentId equals assessment.Id
+            join assessment in context.Db.Assessments on row.AssessmentId equals assessment.Id
             where !assessment.IsInterviewOnly
             select new Test(row.Id, assessment.SetId, row.SessionId != null))
             .ToDictionaryAsync(test => test.Id, cancel);
         var pairs =
-            from person in await CandidateIdentity.ListPeople(work, connected)
+            from person in await CandidateIdentity.ListPeople(context, connected)
             from record in person.Where(id => !tests.ContainsKey(id))
             from test in person.Where(tests.ContainsKey)
             select (Record: record, Test: tests[test]);

@@ -11,27 +11,28 @@ public sealed class LiveInterviewControls(TeamAuthorizer authorizer)
     /// <summary>Clears the candidate's screen, and tells them that the interview is over.</summary>
     public Task<TeamOutcome> End(Guid user, Guid teamId, Guid interview, CancellationToken cancel = default) =>
         authorizer.Write(
-            user, teamId, TeamRight.Read, work => Change(work, interview, row => End(work, row)), cancel);
+            user, teamId, TeamRight.Read, context => Change(context, interview, row => End(context, row)), cancel);
 
     /// <summary>Cancels an interview for good. Submitted scorecards stay, and the others are no longer due.</summary>
     public Task<TeamOutcome> Cancel(Guid user, Guid teamId, Guid interview, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Review, work => Change(work, interview, async row =>
+        authorizer.Write(user, teamId, TeamRight.Review, context => Change(context, interview, async row =>
         {
-            var records = await CandidateIdentity.ListRecords(work, row.CandidateId);
-            await DecisionEvents.PublishChanges(work, records, () =>
-                Query(work, row).ExecuteUpdateAsync(rows => rows.SetProperty(other => other.CanceledAt, work.Now)));
-            await work.WriteAuditEntry(TeamAction.CanceledInterview, row.CandidateId);
+            var records = await CandidateIdentity.ListRecords(context, row.CandidateId);
+            await DecisionEvents.PublishChanges(context, records, () =>
+                Query(context, row)
+                    .ExecuteUpdateAsync(rows => rows.SetProperty(other => other.CanceledAt, context.Now)));
+            await context.WriteAuditEntry(TeamAction.CanceledInterview, row.CandidateId);
             return TeamOutcome.Succeeded;
         }), cancel);
 
     /// <summary>Gives the candidate a new link. The old one stops working.</summary>
     public Task<TeamOutcome> ReplaceLink(
         Guid user, Guid teamId, Guid interview, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Review, work => Change(work, interview, async row =>
+        authorizer.Write(user, teamId, TeamRight.Review, context => Change(context, interview, async row =>
         {
             var key = LinkKey.Generate();
-            await Query(work, row).ExecuteUpdateAsync(rows => rows.SetProperty(other => other.Key, key));
-            await work.WriteAuditEntry(TeamAction.ReplacedInterviewLink, row.CandidateId);
+            await Query(context, row).ExecuteUpdateAsync(rows => rows.SetProperty(other => other.Key, key));
+            await context.WriteAuditEntry(TeamAction.ReplacedInterviewLink, row.CandidateId);
             return TeamOutcome.Succeeded;
         }), cancel);
 
@@ -42,15 +43,15 @@ public sealed class LiveInterviewControls(TeamAuthorizer authorizer)
             user,
             teamId,
             TeamRight.Review,
-            work => Change(work, interview, row => SetPanel(work, row, [.. panel.Distinct()])),
+            context => Change(context, interview, row => SetPanel(context, row, [.. panel.Distinct()])),
             cancel);
 
     /// <summary>Runs a change if the member can control the interview, and it wasn't canceled.</summary>
     internal static async Task<TeamOutcome> Change(
-        TeamContext work, Guid interview, Func<LiveInterviewRow, Task<TeamOutcome>> change)
+        TeamContext context, Guid interview, Func<LiveInterviewRow, Task<TeamOutcome>> change)
     {
-        await work.Lock();
-        var found = await LiveInterviewPanels.QueryControlled(work).SingleOrDefaultAsync(row => row.Id == interview);
+        await context.Lock();
+        var found = await LiveInterviewPanels.QueryControlled(context).SingleOrDefaultAsync(row => row.Id == interview);
         if (found is null)
         {
             return TeamOutcome.NotFound;
@@ -64,33 +65,34 @@ public sealed class LiveInterviewControls(TeamAuthorizer authorizer)
         return await change(found);
     }
 
-    internal static async Task<TeamOutcome> End(TeamContext work, LiveInterviewRow interview)
+    internal static async Task<TeamOutcome> End(TeamContext context, LiveInterviewRow interview)
     {
         if (interview.EndedAt is null)
         {
-            await Query(work, interview).ExecuteUpdateAsync(rows => rows.SetProperty(row => row.EndedAt, work.Now));
-            await work.WriteAuditEntry(TeamAction.EndedInterview, interview.CandidateId);
+            await Query(context, interview)
+                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.EndedAt, context.Now));
+            await context.WriteAuditEntry(TeamAction.EndedInterview, interview.CandidateId);
         }
 
         return TeamOutcome.Succeeded;
     }
 
-    internal static IQueryable<LiveInterviewRow> Query(TeamContext work, LiveInterviewRow interview) =>
-        work.Db.LiveInterviews.Where(row => row.Id == interview.Id);
+    internal static IQueryable<LiveInterviewRow> Query(TeamContext context, LiveInterviewRow interview) =>
+        context.Db.LiveInterviews.Where(row => row.Id == interview.Id);
 
-    private static async Task<TeamOutcome> SetPanel(TeamContext work, LiveInterviewRow interview, List<Guid> chosen)
+    private static async Task<TeamOutcome> SetPanel(TeamContext context, LiveInterviewRow interview, List<Guid> chosen)
     {
-        var submitters = await work.Db.Scorecards
+        var submitters = await context.Db.Scorecards
             .Where(card => card.InterviewId == interview.Id && card.Content != null)
             .Select(card => card.MemberId)
             .ToListAsync();
         var after = submitters.Union(chosen).ToList();
-        if (after.Count == 0 || !await LiveInterviewPanels.AreAllMembers(work, chosen))
+        if (after.Count == 0 || !await LiveInterviewPanels.AreAllMembers(context, chosen))
         {
             return TeamOutcome.InvalidPanel;
         }
 
-        var rows = work.Db.PanelMembers.Where(row => row.InterviewId == interview.Id);
+        var rows = context.Db.PanelMembers.Where(row => row.InterviewId == interview.Id);
         var before = await rows.Select(row => row.MemberId).ToListAsync();
         if (before.ToHashSet().SetEquals(after))
         {
@@ -99,11 +101,11 @@ public sealed class LiveInterviewControls(TeamAuthorizer authorizer)
 
         var added = after.Except(before).ToList();
         await rows.Where(row => !after.Contains(row.MemberId)).ExecuteDeleteAsync();
-        LiveInterviewPanels.Add(work, interview.Id, added);
+        LiveInterviewPanels.Add(context, interview.Id, added);
 
         // The log outlives accounts, so it has counts instead of addresses.
         var detail = $"{added.Count} added, {before.Except(after).Count()} removed";
-        await work.WriteAuditEntry(TeamAction.ChangedPanel, interview.CandidateId, detail);
+        await context.WriteAuditEntry(TeamAction.ChangedPanel, interview.CandidateId, detail);
         return TeamOutcome.Succeeded;
     }
 }

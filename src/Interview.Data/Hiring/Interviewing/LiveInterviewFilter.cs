@@ -9,9 +9,9 @@ public sealed record LiveInterviewFilter(Guid? Id = null, Guid? Set = null, IRea
     /// <summary>Whether to select only those that still need a scorecard.</summary>
     public bool IsAwaitingScorecards { get; init; }
 
-    internal IQueryable<LiveInterviewRow> Apply(TeamContext work)
+    internal IQueryable<LiveInterviewRow> Apply(TeamContext context)
     {
-        var rows = work.QueryInterviews()
+        var rows = context.QueryInterviews()
             .Where(row => Id == null || row.Id == Id)
             .Where(row => Set == null || row.SetId == Set);
         if (Candidates is { } ids)
@@ -21,7 +21,7 @@ public sealed record LiveInterviewFilter(Guid? Id = null, Guid? Set = null, IRea
 
         if (IsAwaitingScorecards)
         {
-            var missing = LiveInterviewPanels.QueryMissing(work);
+            var missing = LiveInterviewPanels.QueryMissing(context);
             rows = rows.Where(row => row.CanceledAt == null && missing.Any(member => member.InterviewId == row.Id));
         }
 

@@ -20,20 +20,20 @@ public sealed class LiveInterviewKits(
     /// <summary>Returns the questions that the member's next interview would ask.</summary>
     public Task<TeamResult<LiveInterviewKit>> GetForSet(
         Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
-        authorizer.Read<TeamResult<LiveInterviewKit>>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<TeamResult<LiveInterviewKit>>(user, teamId, TeamRight.Read, async context =>
         {
-            var row = await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync(cancel);
+            var row = await QuestionSets.QuerySet(context, set).SingleOrDefaultAsync(cancel);
             if (row is null)
             {
                 return TeamOutcome.NotFound;
             }
 
-            if (!await CanPublish(work) && await FindLatestVersion(work, set) is { } version)
+            if (!await CanPublish(context) && await FindLatestVersion(context, set) is { } version)
             {
-                return await Draw(work, row, version);
+                return await Draw(context, row, version);
             }
 
-            if (await sets.BuildSnapshot(work, set, cancel) is not { Faults.IsEmpty: true } draft)
+            if (await sets.BuildSnapshot(context, set, cancel) is not { Faults.IsEmpty: true } draft)
             {
                 return TeamOutcome.SetHasErrors;
             }
@@ -44,21 +44,21 @@ public sealed class LiveInterviewKits(
     /// <summary>Returns the questions of an interview.</summary>
     public Task<LiveInterviewKit?> GetForInterview(
         Guid user, Guid teamId, Guid interview, CancellationToken cancel = default) =>
-        authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read(user, teamId, TeamRight.Read, async context =>
         {
-            var found = await work.QueryInterviews().SingleOrDefaultAsync(row => row.Id == interview, cancel);
+            var found = await context.QueryInterviews().SingleOrDefaultAsync(row => row.Id == interview, cancel);
             if (found is null)
             {
                 return null;
             }
 
             var items = LiveInterviewItem.Deserialize(found.Items);
-            var loaded = await snapshots.LoadAll(work.Db, items.Select(item => (item.Id, item.ContentHash)), cancel);
-            var revise = await revisions.Load(work.Db, loaded.Values, cancel);
-            var set = await work.Db.QuestionSets.SingleAsync(row => row.Id == found.SetId, cancel);
+            var loaded = await snapshots.LoadAll(context.Db, items.Select(item => (item.Id, item.ContentHash)), cancel);
+            var revise = await revisions.Load(context.Db, loaded.Values, cancel);
+            var set = await context.Db.QuestionSets.SingleAsync(row => row.Id == found.SetId, cancel);
 
             // An interviewer may have no access to the team's sets.
-            var json = await work.Db.SetVersions
+            var json = await context.Db.SetVersions
                 .Where(row => row.SetId == found.SetId && row.Number == found.Version)
                 .Select(row => row.Frozen)
                 .SingleAsync(cancel);
@@ -68,28 +68,28 @@ public sealed class LiveInterviewKits(
                     ? TestAnswerPicker.Minutes
                     : SetSnapshot.Deserialize(json).Definition.Minutes,
                 [.. items.Select(item => (item, revise(loaded[item.ContentHash].Draw(item.Seed))))]);
-            return await answers.AddTo(kit, work, found, cancel);
+            return await answers.AddTo(kit, context, found, cancel);
         }, cancel);
 
     /// <summary>Publishes the draft if the member can, and otherwise returns the latest published version.</summary>
-    internal async Task<TeamResult<int>> EnsureVersion(TeamContext work, Guid set)
+    internal async Task<TeamResult<int>> EnsureVersion(TeamContext context, Guid set)
     {
-        if (await CanPublish(work))
+        if (await CanPublish(context))
         {
-            return await sets.EnsurePublished(work, set);
+            return await sets.EnsurePublished(context, set);
         }
 
-        var version = await FindLatestVersion(work, set);
+        var version = await FindLatestVersion(context, set);
         return version is null ? TeamOutcome.SetNotPublished : version.Value;
     }
 
-    internal async Task<LiveInterviewKit> Draw(TeamContext work, QuestionSetRow set, int version)
+    internal async Task<LiveInterviewKit> Draw(TeamContext context, QuestionSetRow set, int version)
     {
-        var snapshot = (await QuestionSets.FindVersion(work, set.Id, version, CancellationToken.None))!;
+        var snapshot = (await QuestionSets.FindVersion(context, set.Id, version, CancellationToken.None))!;
         var picked = SetSampler.Pick(snapshot, GetSeed(set)).SelectMany(items => items);
         var loaded = await snapshots.LoadAll(
-            work.Db, picked.Select(item => (item.Question, item.ContentHash)), CancellationToken.None);
-        var revise = await revisions.Load(work.Db, loaded.Values, CancellationToken.None);
+            context.Db, picked.Select(item => (item.Question, item.ContentHash)), CancellationToken.None);
+        var revise = await revisions.Load(context.Db, loaded.Values, CancellationToken.None);
         var kit = Draw(set, snapshot, loaded.Values);
         return kit with { Questions = [.. kit.Questions.Select(drawn => (drawn.Item, revise(drawn.Question)))] };
     }
@@ -105,10 +105,10 @@ public sealed class LiveInterviewKits(
     }
 
     /// <summary>Saves snapshots of a mock's stages, and returns them as an interview's items.</summary>
-    internal async Task<IEnumerable<LiveInterviewItem>> SaveStages(TeamContext work, string mock)
+    internal async Task<IEnumerable<LiveInterviewItem>> SaveStages(TeamContext context, string mock)
     {
         var stages = ListStages(mock);
-        await QuestionSnapshots.SaveAll(work.Db, stages);
+        await QuestionSnapshots.SaveAll(context.Db, stages);
         return stages.Select(stage =>
             new LiveInterviewItem(
                 Section: "Task", stage.Id, stage.ContentHash, stage.Seed, stage.Title, Points: 1, CountCriteria(stage))
@@ -143,9 +143,9 @@ public sealed class LiveInterviewKits(
     private static ulong GetSeed(QuestionSetRow set) =>
         BitConverter.ToUInt64(set.Id.ToByteArray(), startIndex: sizeof(ulong));
 
-    private static async Task<bool> CanPublish(TeamContext work) =>
-        work.Role.Allows(TeamRight.Review) && !await SetReviews.AreRequired(work);
+    private static async Task<bool> CanPublish(TeamContext context) =>
+        context.Role.Allows(TeamRight.Review) && !await SetReviews.AreRequired(context);
 
-    private static Task<int?> FindLatestVersion(TeamContext work, Guid set) =>
-        work.Db.SetVersions.Where(version => version.SetId == set).MaxAsync(version => (int?)version.Number);
+    private static Task<int?> FindLatestVersion(TeamContext context, Guid set) =>
+        context.Db.SetVersions.Where(version => version.SetId == set).MaxAsync(version => (int?)version.Number);
 }

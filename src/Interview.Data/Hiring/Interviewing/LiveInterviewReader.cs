@@ -7,7 +7,7 @@ namespace Interview.Data.Hiring.Interviewing;
 /// <summary>Loads live interviews as one member may see them.</summary>
 /// <param name="ungraded">The candidates whose tests the member still has to grade blind.</param>
 /// <param name="unscored">The candidates whom the member still has to score.</param>
-internal sealed class LiveInterviewReader(TeamContext work, HashSet<Guid> ungraded, HashSet<Guid> unscored)
+internal sealed class LiveInterviewReader(TeamContext context, HashSet<Guid> ungraded, HashSet<Guid> unscored)
 {
     public static LiveInterviewStatus GetStatus(LiveInterviewRow row) => row switch
     {
@@ -20,7 +20,7 @@ internal sealed class LiveInterviewReader(TeamContext work, HashSet<Guid> ungrad
     /// <summary>Loads interviews, newest first.</summary>
     public async Task<List<LiveInterview>> Load(IQueryable<LiveInterviewRow> rows, CancellationToken cancel)
     {
-        var db = work.Db;
+        var db = context.Db;
         var found = await (
             from row in rows
             join candidate in db.Candidates on row.CandidateId equals candidate.Id
@@ -43,7 +43,7 @@ internal sealed class LiveInterviewReader(TeamContext work, HashSet<Guid> ungrad
             select new Interviewer(card.InterviewId, card.MemberId, account.Email, member.AddedAt, card))
             .ToListAsync(cancel);
         var missing = await (
-            from member in LiveInterviewPanels.QueryMissing(work)
+            from member in LiveInterviewPanels.QueryMissing(context)
             where rows.Any(row => row.Id == member.InterviewId)
             join account in db.Accounts on member.MemberId equals account.Id
             orderby account.Email
@@ -73,13 +73,13 @@ internal sealed class LiveInterviewReader(TeamContext work, HashSet<Guid> ungrad
 
     private LiveInterview Build(LiveInterviewRow row, CandidateRow candidate, string title, List<Interviewer> panel)
     {
-        var self = panel.Find(interviewer => interviewer.Id == work.User);
+        var self = panel.Find(interviewer => interviewer.Id == context.User);
         var firstSubmission = panel.Min(interviewer => interviewer.Card?.At);
         var isBlind = ungraded.Contains(candidate.Id) || unscored.Contains(candidate.Id);
         var canReadScores = !isBlind || self?.Card is not null;
-        var canRun = row.CanceledAt is null && (self is not null || work.Role.Allows(TeamRight.Review));
+        var canRun = row.CanceledAt is null && (self is not null || context.Role.Allows(TeamRight.Review));
         var scorecards = panel.Select(interviewer => ReadScorecard(interviewer, firstSubmission)).OfType<Scorecard>();
-        var showsDecision = !isBlind && work.CanSee(candidate.AssessmentId);
+        var showsDecision = !isBlind && context.CanSee(candidate.AssessmentId);
         return new LiveInterview(
             row.Id,
             row.SetId,
@@ -103,8 +103,8 @@ internal sealed class LiveInterviewReader(TeamContext work, HashSet<Guid> ungrad
     private InterviewedCandidate ToCandidate(CandidateRow row, bool isOnPanel)
     {
         // An interviewer meets the candidate, so hiding the name from them would achieve nothing.
-        var isNamed = isOnPanel || !ungraded.Contains(row.Id) || work.Role.Allows(TeamRight.Curate);
-        var canSeeRecord = work.CanSee(row.AssessmentId);
+        var isNamed = isOnPanel || !ungraded.Contains(row.Id) || context.Role.Allows(TeamRight.Curate);
+        var canSeeRecord = context.CanSee(row.AssessmentId);
         var showsEmail = isNamed && canSeeRecord && row.Email != "";
         return new InterviewedCandidate(
             row.Id,

@@ -27,37 +27,37 @@ public sealed class LiveInterviews(
         Guid user, Guid teamId, Guid set, NewLiveInterview request, CancellationToken cancel = default)
     {
         await sets.PreloadQuestions(user, teamId, cancel);
-        return await authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Review, async work =>
+        return await authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Review, async context =>
         {
-            await work.Lock();
-            var setRow = await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync();
+            await context.Lock();
+            var setRow = await QuestionSets.QuerySet(context, set).SingleOrDefaultAsync();
             if (setRow is null)
             {
                 return TeamOutcome.NotFound;
             }
 
-            if (await FindRefusal(work, request) is { } refusal)
+            if (await FindRefusal(context, request) is { } refusal)
             {
                 return refusal;
             }
 
-            var records = await CandidateIdentity.ListRecords(work, request.Email, request.Name);
+            var records = await CandidateIdentity.ListRecords(context, request.Email, request.Name);
             if (request.Candidate is { } candidate)
             {
                 // Only an explicit merge may combine two people.
-                records = await CandidateIdentity.ListRecords(work, candidate);
-                if (await IsAnotherPersonsAddress(work, request.Email, records))
+                records = await CandidateIdentity.ListRecords(context, candidate);
+                if (await IsAnotherPersonsAddress(context, request.Email, records))
                 {
                     return TeamOutcome.InvalidPerson;
                 }
             }
 
-            if (await IsInterviewed(work, set, records))
+            if (await IsInterviewed(context, set, records))
             {
                 return TeamOutcome.AlreadyInterviewed;
             }
 
-            return await Add(work, setRow, request, records);
+            return await Add(context, setRow, request, records);
         }, cancel);
     }
 
@@ -71,38 +71,39 @@ public sealed class LiveInterviews(
     {
         // Picking runs simulations, which is too slow for the transaction.
         var id = request.Candidate.GetValueOrDefault();
-        var items = await authorizer.Read(user, teamId, TeamRight.Review, async work =>
-            await work.QueryCandidate(id).SingleOrDefaultAsync(cancel) is { } record
-                ? await answers.Pick(work, record, cancel)
+        var items = await authorizer.Read(user, teamId, TeamRight.Review, async context =>
+            await context.QueryCandidate(id).SingleOrDefaultAsync(cancel) is { } record
+                ? await answers.Pick(context, record, cancel)
                 : null, cancel);
-        return await authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Review, async work =>
+        return await authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Review, async context =>
         {
-            await work.Lock();
+            await context.Lock();
             if (items is null or [])
             {
                 return TeamOutcome.NotFound;
             }
 
-            if (await FindRefusal(work, request) is { } refusal)
+            if (await FindRefusal(context, request) is { } refusal)
             {
                 return refusal;
             }
 
-            var test = await work.QueryAllAssessments()
-                .SingleAsync(row => work.Db.Candidates.Any(record => record.Id == id && record.AssessmentId == row.Id));
-            if (await IsInterviewed(work, test.SetId, await CandidateIdentity.ListRecords(work, id)))
+            var test = await context.QueryAllAssessments()
+                .SingleAsync(
+                    row => context.Db.Candidates.Any(record => record.Id == id && record.AssessmentId == row.Id));
+            if (await IsInterviewed(context, test.SetId, await CandidateIdentity.ListRecords(context, id)))
             {
                 return TeamOutcome.AlreadyInterviewed;
             }
 
-            return await Insert(work, id, (test.SetId, test.Version), items, request);
+            return await Insert(context, id, (test.SetId, test.Version), items, request);
         }, cancel);
     }
 
     /// <summary>Finds an interview-only assessment.</summary>
     public Task<Assessment?> FindRecords(
         Guid user, Guid teamId, Guid records, CancellationToken cancel = default) =>
-        authorizer.Read(user, teamId, TeamRight.Read, work => QueryInterviewOnly(work)
+        authorizer.Read(user, teamId, TeamRight.Read, context => QueryInterviewOnly(context)
             .Where(row => row.Id == records)
             .Select(row => new Assessment(row.Id, row.SetId, row.Version, row.Terms, null, 0, 0))
             .SingleOrDefaultAsync(cancel), cancel);
@@ -110,9 +111,9 @@ public sealed class LiveInterviews(
     /// <summary>Changes when an interview-only assessment's candidates are deleted.</summary>
     public Task<TeamOutcome> SetDeletionDate(
         Guid user, Guid teamId, Guid records, DateTimeOffset date, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
-            var query = QueryInterviewOnly(work).Where(row => row.Id == records);
+            var query = QueryInterviewOnly(context).Where(row => row.Id == records);
             var assessment = await query.SingleOrDefaultAsync();
             if (assessment is null)
             {
@@ -120,33 +121,33 @@ public sealed class LiveInterviews(
             }
 
             var before = assessment.Terms;
-            if (date <= work.Now || date <= before.ClosesAt)
+            if (date <= context.Now || date <= before.ClosesAt)
             {
                 return TeamOutcome.InvalidTerms;
             }
 
             var terms = before with { KeepUntil = date };
             await query.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Terms, terms));
-            await work.WriteAuditEntry(TeamAction.ChangedAssessment, records, TermsDiff.Compare(before, terms));
+            await context.WriteAuditEntry(TeamAction.ChangedAssessment, records, TermsDiff.Compare(before, terms));
             return TeamOutcome.Succeeded;
         }, cancel);
 
-    private static IQueryable<AssessmentRow> QueryInterviewOnly(TeamContext work) =>
-        work.QueryAllAssessments().Where(row => row.IsInterviewOnly);
+    private static IQueryable<AssessmentRow> QueryInterviewOnly(TeamContext context) =>
+        context.QueryAllAssessments().Where(row => row.IsInterviewOnly);
 
-    private static async Task<bool> IsAnotherPersonsAddress(TeamContext work, string email, List<Guid> records)
+    private static async Task<bool> IsAnotherPersonsAddress(TeamContext context, string email, List<Guid> records)
     {
-        var owners = await CandidateIdentity.ListRecords(work, email);
-        var signUps = await CandidateIdentity.ListUnprovenRecords(work, email);
+        var owners = await CandidateIdentity.ListRecords(context, email);
+        var signUps = await CandidateIdentity.ListUnprovenRecords(context, email);
         return owners.Count > 0 && !owners.Concat(signUps).Any(records.Contains);
     }
 
     /// <summary>Finds the record that a new interview joins, so that it's kept and deleted with that test.</summary>
-    private static async Task<Guid?> FindRecord(TeamContext work, Guid set, NewLiveInterview request, List<Guid> ids)
+    private static async Task<Guid?> FindRecord(TeamContext context, Guid set, NewLiveInterview request, List<Guid> ids)
     {
-        var minDate = work.Now.AddDays(MinRemainingDays);
-        var retained = work.QueryAllAssessments().Where(row => row.Terms.KeepUntil > minDate).Select(row => row.Id);
-        var rows = await work.Db.Candidates.Where(row => ids.Contains(row.Id) && retained.Contains(row.AssessmentId))
+        var minDate = context.Now.AddDays(MinRemainingDays);
+        var retained = context.QueryAllAssessments().Where(row => row.Terms.KeepUntil > minDate).Select(row => row.Id);
+        var rows = await context.Db.Candidates.Where(row => ids.Contains(row.Id) && retained.Contains(row.AssessmentId))
             .OrderByDescending(row => row.SessionId != null).ThenByDescending(row => row.Id)
             .ToListAsync();
 
@@ -158,7 +159,7 @@ public sealed class LiveInterviews(
 
         // Joining any other record could tell a grader whose test they're grading.
         var chosen = rows.Find(row => row.Id == request.Candidate);
-        if (!work.Role.Allows(TeamRight.Curate))
+        if (!context.Role.Allows(TeamRight.Curate))
         {
             return chosen?.Id;
         }
@@ -167,62 +168,63 @@ public sealed class LiveInterviews(
         rows.RemoveAll(row => row.HasUnprovenEmail && row != chosen);
 
         // A test with the same set is for the same role, so its page is the one to show the decision.
-        var tests = await work.QueryAssessments().Where(row => row.SetId == set).Select(row => row.Id).ToListAsync();
+        var tests = await context.QueryAssessments().Where(row => row.SetId == set).Select(row => row.Id).ToListAsync();
         var sameRole = rows.OrderBy(row => row != chosen).FirstOrDefault(row => tests.Contains(row.AssessmentId));
         var fallback = request.Candidate is null ? rows.FirstOrDefault() : chosen;
         return (sameRole ?? fallback)?.Id;
     }
 
     private static async Task<Guid> FindOrAddRecord(
-        TeamContext work, QuestionSetRow set, int version, NewLiveInterview request, List<Guid> records)
+        TeamContext context, QuestionSetRow set, int version, NewLiveInterview request, List<Guid> records)
     {
-        if (await FindRecord(work, set.Id, request, records) is { } existing)
+        if (await FindRecord(context, set.Id, request, records) is { } existing)
         {
             return existing;
         }
 
         if (request.Candidate is not { } candidate)
         {
-            var created = await CreateRecord(work, set, version, new NewCandidate(request.Name, request.Email));
-            await InvitationStore.Add(work.Db, [created]);
+            var created = await CreateRecord(context, set, version, new NewCandidate(request.Name, request.Email));
+            await InvitationStore.Add(context.Db, [created]);
             return created.Id;
         }
 
-        var known = await work.QueryCandidate(candidate).SingleAsync();
+        var known = await context.QueryCandidate(candidate).SingleAsync();
         var email = string.IsNullOrWhiteSpace(request.Email) ? known.Email! : request.Email;
-        var added = await CreateRecord(work, set, version, new NewCandidate(known.Name!, email));
+        var added = await CreateRecord(context, set, version, new NewCandidate(known.Name!, email));
 
         // A copy of an unproven address is unproven, too.
         var isUnproven = known.HasUnprovenEmail && known.HasEmail(email);
-        await InvitationStore.Add(work.Db, [added with { IsFromOpenLink = isUnproven }]);
-        await CandidateIdentity.Link(work.Db, [.. records, added.Id]);
+        await InvitationStore.Add(context.Db, [added with { IsFromOpenLink = isUnproven }]);
+        await CandidateIdentity.Link(context.Db, [.. records, added.Id]);
         return added.Id;
     }
 
     private static async Task<CandidateRow> CreateRecord(
-        TeamContext work, QuestionSetRow set, int version, NewCandidate person)
+        TeamContext context, QuestionSetRow set, int version, NewCandidate person)
     {
-        var assessment = await QueryInterviewOnly(work)
-            .FirstOrDefaultAsync(row => row.SetId == set.Id && row.Version == version && row.Terms.ClosesAt > work.Now);
+        var assessment = await QueryInterviewOnly(context)
+            .FirstOrDefaultAsync(
+                row => row.SetId == set.Id && row.Version == version && row.Terms.ClosesAt > context.Now);
         if (assessment is null)
         {
-            assessment = CreateInterviewOnlyAssessment(work, set, version);
-            work.Db.Assessments.Add(assessment);
+            assessment = CreateInterviewOnlyAssessment(context, set, version);
+            context.Db.Assessments.Add(assessment);
 
             // The new record is compared with its team's others, which are found through the assessment.
-            await work.Db.SaveChangesAsync();
+            await context.Db.SaveChangesAsync();
         }
 
         // There's no test to invite the candidate to, so they have no invitation link.
-        var number = await TeamQueries.ReserveNextNumber(work.Db, assessment.Id);
-        return Invitation.CreateRow(assessment, number, person, key: null, work.Now);
+        var number = await TeamQueries.ReserveNextNumber(context.Db, assessment.Id);
+        return Invitation.CreateRow(assessment, number, person, key: null, context.Now);
     }
 
-    private static AssessmentRow CreateInterviewOnlyAssessment(TeamContext work, QuestionSetRow set, int version) =>
+    private static AssessmentRow CreateInterviewOnlyAssessment(TeamContext context, QuestionSetRow set, int version) =>
         new()
         {
-            Id = Guid.CreateVersion7(work.Now),
-            TeamId = work.TeamId,
+            Id = Guid.CreateVersion7(context.Now),
+            TeamId = context.TeamId,
             SetId = set.Id,
             Version = version,
             IsInterviewOnly = true,
@@ -230,22 +232,22 @@ public sealed class LiveInterviews(
             Terms = new AssessmentTerms
             {
                 Title = set.Title,
-                OpensAt = work.Now,
-                ClosesAt = work.Now.AddDays(OpenDays),
-                KeepUntil = work.Now.AddDays(OpenDays + RetentionDays),
+                OpensAt = context.Now,
+                ClosesAt = context.Now.AddDays(OpenDays),
+                KeepUntil = context.Now.AddDays(OpenDays + RetentionDays),
                 Minutes = 0,
             },
         };
 
-    private static Task<bool> IsInterviewed(TeamContext work, Guid set, List<Guid> records) =>
-        work.Db.LiveInterviews.AnyAsync(
+    private static Task<bool> IsInterviewed(TeamContext context, Guid set, List<Guid> records) =>
+        context.Db.LiveInterviews.AnyAsync(
             row => row.SetId == set && row.CanceledAt == null && records.Contains(row.CandidateId));
 
-    private async Task<TeamOutcome?> FindRefusal(TeamContext work, NewLiveInterview request)
+    private async Task<TeamOutcome?> FindRefusal(TeamContext context, NewLiveInterview request)
     {
         if (request.Candidate is { } candidate)
         {
-            if (!await work.QueryCandidate(candidate).AnyAsync(row => row.Name != null && !row.IsColleague))
+            if (!await context.QueryCandidate(candidate).AnyAsync(row => row.Name != null && !row.IsColleague))
             {
                 return TeamOutcome.NotFound;
             }
@@ -260,7 +262,8 @@ public sealed class LiveInterviews(
             return TeamOutcome.InvalidPerson;
         }
 
-        if (request.Panel.Count == 0 || !await LiveInterviewPanels.AreAllMembers(work, [.. request.Panel.Distinct()]))
+        if (request.Panel.Count == 0
+            || !await LiveInterviewPanels.AreAllMembers(context, [.. request.Panel.Distinct()]))
         {
             return TeamOutcome.InvalidPanel;
         }
@@ -274,49 +277,49 @@ public sealed class LiveInterviews(
     }
 
     private async Task<TeamResult<Guid>> Add(
-        TeamContext work, QuestionSetRow set, NewLiveInterview request, List<Guid> records)
+        TeamContext context, QuestionSetRow set, NewLiveInterview request, List<Guid> records)
     {
         if (set.IsArchived)
         {
             return TeamOutcome.SetArchived;
         }
 
-        var version = await kits.EnsureVersion(work, set.Id);
+        var version = await kits.EnsureVersion(context, set.Id);
         if (!version.Succeeded)
         {
             return version.Outcome;
         }
 
-        var kit = await kits.Draw(work, set, version.Value);
-        var record = await FindOrAddRecord(work, set, version.Value, request, records);
+        var kit = await kits.Draw(context, set, version.Value);
+        var record = await FindOrAddRecord(context, set, version.Value, request, records);
         return await Insert(
-            work, record, (set.Id, version.Value), [.. kit.Questions.Select(entry => entry.Item)], request);
+            context, record, (set.Id, version.Value), [.. kit.Questions.Select(entry => entry.Item)], request);
     }
 
     private async Task<Guid> Insert(
-        TeamContext work, Guid record, (Guid Id, int Version) set, List<LiveInterviewItem> asked,
+        TeamContext context, Guid record, (Guid Id, int Version) set, List<LiveInterviewItem> asked,
         NewLiveInterview request)
     {
         var items = asked.ToList();
         if (request.Mock is { } mock)
         {
-            items.AddRange(await kits.SaveStages(work, mock));
+            items.AddRange(await kits.SaveStages(context, mock));
         }
 
         var interview = new LiveInterviewRow
         {
-            Id = Guid.CreateVersion7(work.Now),
+            Id = Guid.CreateVersion7(context.Now),
             CandidateId = record,
             SetId = set.Id,
             Version = set.Version,
             Items = JsonSerializer.Serialize(items),
             Key = LinkKey.Generate(),
-            CreatedAt = work.Now,
-            CreatedBy = work.User,
+            CreatedAt = context.Now,
+            CreatedBy = context.User,
         };
-        work.Db.LiveInterviews.Add(interview);
-        LiveInterviewPanels.Add(work, interview.Id, request.Panel.Distinct());
-        await work.WriteAuditEntry(TeamAction.AddedInterview, interview.CandidateId);
+        context.Db.LiveInterviews.Add(interview);
+        LiveInterviewPanels.Add(context, interview.Id, request.Panel.Distinct());
+        await context.WriteAuditEntry(TeamAction.AddedInterview, interview.CandidateId);
         return interview.Id;
     }
 }

@@ -15,17 +15,17 @@ public sealed class Scorecards(TeamAuthorizer authorizer, WrittenAnswers written
     public Task<IReadOnlyList<LiveInterview>?> List(
         Guid user, Guid teamId, LiveInterviewFilter filter, CancellationToken cancel = default) =>
         authorizer.Read<IReadOnlyList<LiveInterview>>(
-            user, teamId, TeamRight.Read, async work => await Load(work, filter.Apply(work), cancel), cancel);
+            user, teamId, TeamRight.Read, async context => await Load(context, filter.Apply(context), cancel), cancel);
 
     /// <summary>Returns a page of a team's live interviews with their scorecards, oldest first.</summary>
     /// <param name="after">The last interview's ID on the previous page, or the empty ID.</param>
     /// <param name="size">The maximum number of results.</param>
     public Task<IReadOnlyList<LiveInterview>?> ListPage(
         Guid user, Guid teamId, Guid after, int size, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<LiveInterview>>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyList<LiveInterview>>(user, teamId, TeamRight.Read, async context =>
         {
-            var rows = work.QueryInterviews().Where(row => row.Id > after).OrderBy(row => row.Id).Take(size);
-            var interviews = await Load(work, rows, cancel);
+            var rows = context.QueryInterviews().Where(row => row.Id > after).OrderBy(row => row.Id).Take(size);
+            var interviews = await Load(context, rows, cancel);
             interviews.Reverse();
             return interviews;
         }, cancel);
@@ -33,14 +33,14 @@ public sealed class Scorecards(TeamAuthorizer authorizer, WrittenAnswers written
     /// <summary>Submits or amends an interviewer's scorecard. The panel's last scorecard ends the interview.</summary>
     public Task<TeamOutcome> Submit(
         Guid user, Guid teamId, Guid interview, Scorecard scorecard, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Read, work =>
-            LiveInterviewControls.Change(work, interview, row => Submit(work, row, scorecard)), cancel);
+        authorizer.Write(user, teamId, TeamRight.Read, context =>
+            LiveInterviewControls.Change(context, interview, row => Submit(context, row, scorecard)), cancel);
 
-    private static async Task<TeamOutcome> Submit(TeamContext work, LiveInterviewRow interview, Scorecard scorecard)
+    private static async Task<TeamOutcome> Submit(TeamContext context, LiveInterviewRow interview, Scorecard scorecard)
     {
-        var query = work.Db.Scorecards.Where(row => row.InterviewId == interview.Id && row.MemberId == work.User);
+        var query = context.Db.Scorecards.Where(row => row.InterviewId == interview.Id && row.MemberId == context.User);
         var stored = await query.SingleOrDefaultAsync(row => row.Content != null);
-        if (stored is null && !await LiveInterviewPanels.Includes(work, interview.Id))
+        if (stored is null && !await LiveInterviewPanels.Includes(context, interview.Id))
         {
             return TeamOutcome.NotOnPanel;
         }
@@ -58,36 +58,36 @@ public sealed class Scorecards(TeamAuthorizer authorizer, WrittenAnswers written
 
         if (stored is not null)
         {
-            await Amend(work, query, stored, scorecard, interview.CandidateId);
+            await Amend(context, query, stored, scorecard, interview.CandidateId);
             return TeamOutcome.Succeeded;
         }
 
         // Delete the empty scorecard that data format 5 stored if the member opted out.
         await query.ExecuteDeleteAsync();
-        return await Add(work, interview, scorecard);
+        return await Add(context, interview, scorecard);
     }
 
-    private static async Task<TeamOutcome> Add(TeamContext work, LiveInterviewRow interview, Scorecard scorecard)
+    private static async Task<TeamOutcome> Add(TeamContext context, LiveInterviewRow interview, Scorecard scorecard)
     {
-        work.Db.Scorecards.Add(new ScorecardRow
+        context.Db.Scorecards.Add(new ScorecardRow
         {
             InterviewId = interview.Id,
-            MemberId = work.User,
+            MemberId = context.User,
             Content = JsonSerializer.Serialize(scorecard),
-            At = work.Now,
+            At = context.Now,
         });
-        await work.WriteAuditEntry(TeamAction.SubmittedScorecard, interview.CandidateId);
-        var isLast = !await LiveInterviewPanels.QueryMissing(work).AnyAsync(row => row.InterviewId == interview.Id);
+        await context.WriteAuditEntry(TeamAction.SubmittedScorecard, interview.CandidateId);
+        var isLast = !await LiveInterviewPanels.QueryMissing(context).AnyAsync(row => row.InterviewId == interview.Id);
         if (isLast)
         {
-            return await LiveInterviewControls.End(work, interview);
+            return await LiveInterviewControls.End(context, interview);
         }
 
         return TeamOutcome.Succeeded;
     }
 
     private static async Task Amend(
-        TeamContext work, IQueryable<ScorecardRow> query, ScorecardRow stored, Scorecard scorecard, Guid candidate)
+        TeamContext context, IQueryable<ScorecardRow> query, ScorecardRow stored, Scorecard scorecard, Guid candidate)
     {
         var json = JsonSerializer.Serialize(scorecard);
         if (json == stored.Content)
@@ -100,11 +100,11 @@ public sealed class Scorecards(TeamAuthorizer authorizer, WrittenAnswers written
         await query.ExecuteUpdateAsync(rows => rows
             .SetProperty(row => row.Content, json)
             .SetProperty(row => row.AmendmentCount, stored.AmendmentCount + 1)
-            .SetProperty(row => row.AmendedAt, work.Now)
+            .SetProperty(row => row.AmendedAt, context.Now)
             .SetProperty(row => row.FirstRecommendation, first));
 
         // The log outlives the candidate's data, so it doesn't say what changed.
-        await work.WriteAuditEntry(TeamAction.AmendedScorecard, candidate);
+        await context.WriteAuditEntry(TeamAction.AmendedScorecard, candidate);
     }
 
     private static TeamOutcome? FindRefusal(Scorecard scorecard, LiveInterviewRow interview)
@@ -122,11 +122,11 @@ public sealed class Scorecards(TeamAuthorizer authorizer, WrittenAnswers written
     }
 
     private async Task<List<LiveInterview>> Load(
-        TeamContext work, IQueryable<LiveInterviewRow> rows, CancellationToken cancel)
+        TeamContext context, IQueryable<LiveInterviewRow> rows, CancellationToken cancel)
     {
-        var candidates = work.Db.Candidates.Where(candidate => rows.Any(row => row.CandidateId == candidate.Id));
-        var ungraded = await written.ListBlindCandidates(work, candidates, cancel);
-        var unscored = await LiveInterviewPanels.ListUnscoredCandidates(work, cancel);
-        return await new LiveInterviewReader(work, ungraded, unscored).Load(rows, cancel);
+        var candidates = context.Db.Candidates.Where(candidate => rows.Any(row => row.CandidateId == candidate.Id));
+        var ungraded = await written.ListBlindCandidates(context, candidates, cancel);
+        var unscored = await LiveInterviewPanels.ListUnscoredCandidates(context, cancel);
+        return await new LiveInterviewReader(context, ungraded, unscored).Load(rows, cancel);
     }
 }

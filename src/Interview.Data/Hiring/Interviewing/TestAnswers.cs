@@ -12,7 +12,8 @@ namespace Interview.Data.Hiring.Interviewing;
 public sealed class TestAnswers(GradedAttempts attempts, WrittenAnswers written)
 {
     /// <summary>Picks the questions of an interview about a test. Returns none unless the test is finished.</summary>
-    internal async Task<List<LiveInterviewItem>> Pick(TeamContext work, CandidateRow record, CancellationToken cancel)
+    internal async Task<List<LiveInterviewItem>> Pick(
+        TeamContext context, CandidateRow record, CancellationToken cancel)
     {
         // The answers of a reopened attempt can still change.
         if (record.ReopenedMinutes is not null)
@@ -20,8 +21,8 @@ public sealed class TestAnswers(GradedAttempts attempts, WrittenAnswers written)
             return [];
         }
 
-        var picked = TestAnswerPicker.Pick((await Load(work, record, cancel))?.Items ?? []);
-        var asked = await work.Db.SessionItems.Where(row => row.SessionId == record.SessionId)
+        var picked = TestAnswerPicker.Pick((await Load(context, record, cancel))?.Items ?? []);
+        var asked = await context.Db.SessionItems.Where(row => row.SessionId == record.SessionId)
             .ToDictionaryAsync(row => row.Index, cancel);
         var items = picked.ConvertAll(answer =>
         {
@@ -49,23 +50,24 @@ public sealed class TestAnswers(GradedAttempts attempts, WrittenAnswers written)
 
     /// <summary>Adds the answers that an interview talks through, and marks the questions that aren't new.</summary>
     internal async Task<LiveInterviewKit> AddTo(
-        LiveInterviewKit kit, TeamContext work, LiveInterviewRow interview, CancellationToken cancel)
+        LiveInterviewKit kit, TeamContext context, LiveInterviewRow interview, CancellationToken cancel)
     {
-        var ids = await CandidateIdentity.ListRecords(work, interview.CandidateId);
-        var records = work.Db.Candidates.Where(row => ids.Contains(row.Id) || row.Id == interview.CandidateId);
-        var blind = await written.ListBlindCandidates(work, records, cancel);
+        var ids = await CandidateIdentity.ListRecords(context, interview.CandidateId);
+        var records = context.Db.Candidates.Where(row => ids.Contains(row.Id) || row.Id == interview.CandidateId);
+        var blind = await written.ListBlindCandidates(context, records, cancel);
         var rows = await records.ToListAsync(cancel);
         var items = kit.Questions.Select(entry => entry.Item).Index().ToList();
         if (!items.Exists(entry => entry.Item.TestIndex is not null))
         {
             // Another test's questions could tell a blind grader whose answers they have.
             var known = rows.FindAll(
-                row => row.Id == interview.CandidateId || (work.CanSee(row.AssessmentId) && !blind.Contains(row.Id)));
-            return kit with { Seen = await RepeatedQuestions.List(work.Db, interview, known, cancel) };
+                row =>
+                    row.Id == interview.CandidateId || (context.CanSee(row.AssessmentId) && !blind.Contains(row.Id)));
+            return kit with { Seen = await RepeatedQuestions.List(context.Db, interview, known, cancel) };
         }
 
         var record = rows.Single(row => row.Id == interview.CandidateId);
-        if (await Load(work, record, cancel) is not { } attempt)
+        if (await Load(context, record, cancel) is not { } attempt)
         {
             return kit;
         }
@@ -89,14 +91,14 @@ public sealed class TestAnswers(GradedAttempts attempts, WrittenAnswers written)
         return new TestAnswer(item, missed.Select(point => (int?)point).FirstOrDefault());
     }
 
-    private async Task<GradedAttempt?> Load(TeamContext work, CandidateRow record, CancellationToken cancel)
+    private async Task<GradedAttempt?> Load(TeamContext context, CandidateRow record, CancellationToken cancel)
     {
         if (record.SessionId is not { } session)
         {
             return null;
         }
 
-        var test = await work.Db.Assessments.SingleAsync(row => row.Id == record.AssessmentId, cancel);
-        return (await attempts.Load(work.Db, test, session, work.Now, cancel)).SingleOrDefault();
+        var test = await context.Db.Assessments.SingleAsync(row => row.Id == record.AssessmentId, cancel);
+        return (await attempts.Load(context.Db, test, session, context.Now, cancel)).SingleOrDefault();
     }
 }

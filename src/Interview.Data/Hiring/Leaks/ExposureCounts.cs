@@ -17,18 +17,18 @@ public sealed class ExposureCounts : IDisposable
     /// <param name="sessions">All of the team's sessions, which an index is enough to count.</param>
     /// <param name="attempts">Those that aren't colleagues' trials.</param>
     internal Task<IReadOnlyDictionary<string, int>> Load(
-        TeamContext work,
+        TeamContext context,
         IQueryable<SessionRow> sessions,
         IQueryable<SessionRow> attempts,
         CancellationToken cancel) =>
-        _loads.Run(work.TeamId, _ => Update(work, sessions, attempts, cancel), cancel);
+        _loads.Run(context.TeamId, _ => Update(context, sessions, attempts, cancel), cancel);
 
     public void Dispose() => _teams.Dispose();
 
     private async Task<IReadOnlyDictionary<string, int>> Update(
-        TeamContext work, IQueryable<SessionRow> sessions, IQueryable<SessionRow> attempts, CancellationToken cancel)
+        TeamContext context, IQueryable<SessionRow> sessions, IQueryable<SessionRow> attempts, CancellationToken cancel)
     {
-        var cached = _teams.Get<Entry>(work.TeamId);
+        var cached = _teams.Get<Entry>(context.TeamId);
         var times = sessions.Select(session => (DateTimeOffset?)session.StartedAt);
         var starts = await Watermark.Load(times, cached?.Starts, cancel);
         var anonymousCopies = await sessions.CountAsync(session => session.Deadline == session.StartedAt, cancel);
@@ -46,7 +46,7 @@ public sealed class ExposureCounts : IDisposable
         }
 
         var added = await uncounted
-            .Join(work.Db.SessionItems, session => session.Id, item => item.SessionId, (_, item) => item.QuestionId)
+            .Join(context.Db.SessionItems, session => session.Id, item => item.SessionId, (_, item) => item.QuestionId)
             .GroupBy(id => id, (id, asked) => new { Id = id, Count = asked.Count() })
             .ToListAsync(cancel);
         foreach (var question in added)
@@ -55,7 +55,7 @@ public sealed class ExposureCounts : IDisposable
         }
 
         var options = new MemoryCacheEntryOptions { Size = counts.Count + 1 };
-        _teams.Set(work.TeamId, new Entry(starts, anonymousCopies, counts), options);
+        _teams.Set(context.TeamId, new Entry(starts, anonymousCopies, counts), options);
         return counts;
     }
 

@@ -21,23 +21,23 @@ public sealed class Exposures(TeamAuthorizer authorizer, ExposureCounts counts, 
     /// </summary>
     public Task<IReadOnlyDictionary<string, Exposure>?> GetForAssessment(
         Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyDictionary<string, Exposure>?>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyDictionary<string, Exposure>?>(user, teamId, TeamRight.Read, async context =>
         {
-            var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
+            var row = await context.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
             if (row is null)
             {
                 return null;
             }
 
             // It's the same for every member, and reads thousands of answers, so concurrent requests share it.
-            return await _loads.Run(assessment, async shared => shared ?? await Load(work, row, cancel), cancel);
+            return await _loads.Run(assessment, async shared => shared ?? await Load(context, row, cancel), cancel);
         }, cancel);
 
     private async Task<IReadOnlyDictionary<string, Exposure>> Load(
-        TeamContext work, AssessmentRow row, CancellationToken cancel)
+        TeamContext context, AssessmentRow row, CancellationToken cancel)
     {
-        var db = work.Db;
-        var teamId = work.TeamId;
+        var db = context.Db;
+        var teamId = context.TeamId;
         var assessmentIds = await db.Assessments
             .Where(assessmentRow => assessmentRow.TeamId == teamId)
             .Select(assessmentRow => assessmentRow.Id)
@@ -48,10 +48,10 @@ public sealed class Exposures(TeamAuthorizer authorizer, ExposureCounts counts, 
         var sessions = db.Sessions.Where(session => quizzes.Contains(session.Quiz) && session.Deadline != null);
         var attempts = sessions.Where(session =>
             !db.Candidates.Any(candidateRow => candidateRow.SessionId == session.Id && candidateRow.IsColleague));
-        var askedCounts = await counts.Load(work, sessions, attempts, cancel);
+        var askedCounts = await counts.Load(context, sessions, attempts, cancel);
         var set = await TeamQueries.LoadSet(db, row, cancel);
         var autoGraded = await questions.ListAutoGraded(db, set.Items, cancel);
-        var answers = await LoadAnswers(work, attempts, autoGraded.ConvertAll(item => item.Question), cancel);
+        var answers = await LoadAnswers(context, attempts, autoGraded.ConvertAll(item => item.Question), cancel);
         return askedCounts.ToDictionary(
             entry => entry.Key, entry => Exposure.Of(entry.Value, [.. answers[entry.Key]]), StringComparer.Ordinal);
     }
@@ -64,11 +64,11 @@ public sealed class Exposures(TeamAuthorizer authorizer, ExposureCounts counts, 
     /// a copy, the deadline equals the start.
     /// </remarks>
     private static async Task<ILookup<string, (TimedAnswer Answer, double Others)>> LoadAnswers(
-        TeamContext work, IQueryable<SessionRow> attempts, List<string> questions, CancellationToken cancel)
+        TeamContext context, IQueryable<SessionRow> attempts, List<string> questions, CancellationToken cancel)
     {
-        var db = work.Db;
+        var db = context.Db;
         var latest = attempts
-            .Where(session => session.FinishedAt != null || session.Deadline <= work.Now)
+            .Where(session => session.FinishedAt != null || session.Deadline <= context.Now)
             .Where(session => session.Deadline > session.StartedAt)
             .OrderByDescending(session => session.StartedAt)
             .Take(MaxAttempts);

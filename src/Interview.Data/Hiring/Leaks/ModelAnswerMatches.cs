@@ -33,29 +33,29 @@ public sealed class ModelAnswerMatches(TeamAuthorizer authorizer, GradedAttempts
         Guid user, Guid teamId, Guid assessment, IEnumerable<Guid> candidates, CancellationToken cancel = default)
     {
         var ids = candidates.ToList();
-        var stored = await authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        var stored = await authorizer.Read(user, teamId, TeamRight.Read, async context =>
         {
-            var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
+            var row = await context.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
             if (row is null)
             {
                 return null;
             }
 
-            var sessions = work.Db.Candidates.Where(candidate => ids.Contains(candidate.Id))
+            var sessions = context.Db.Candidates.Where(candidate => ids.Contains(candidate.Id))
                 .Select(candidate => candidate.SessionId);
 
             // With the quiz in the query, SQLite would start from all of its attempts.
             var quiz = GradedAttempts.GetQuizSlug(assessment);
-            var found = await GradedAttempts.QueryFinishedSessions(work.Db, work.Now)
+            var found = await GradedAttempts.QueryFinishedSessions(context.Db, context.Now)
                 .Where(session => sessions.Contains(session.Id))
                 .Select(session => new { session.Id, session.Quiz })
                 .ToListAsync(cancel);
             var finishedIds = found.Where(session => session.Quiz == quiz).Select(session => session.Id).ToList();
-            var finished = work.Db.Sessions.Select(session => session.Id).Where(id => finishedIds.Contains(id));
+            var finished = context.Db.Sessions.Select(session => session.Id).Where(id => finishedIds.Contains(id));
 
             // Older sets don't record question kinds, so a question without a kind may have a model answer.
             return await attempts.LoadStored(
-                work.Db, row, finished, item => item.Kind is null or "open" or "code", cancel);
+                context.Db, row, finished, item => item.Kind is null or "open" or "code", cancel);
         }, cancel);
         return stored?.Grade(drawsVariants: true)
             .Where(attempt => attempt.Items.Any(item => Find(item) is not null))

@@ -14,34 +14,34 @@ public sealed class AuditLog(TeamAuthorizer authorizer)
     /// <param name="size">The page size, from 1 to 100.</param>
     public Task<IReadOnlyList<AuditEntry>?> ListPage(
         Guid user, Guid teamId, int page, int size, CancellationToken cancel = default) =>
-        authorizer.Read(user, teamId, TeamRight.Manage, work =>
-            LoadEntries(work, Paginate(QueryRows(work, assessment: null), page, size), cancel), cancel);
+        authorizer.Read(user, teamId, TeamRight.Manage, context =>
+            LoadEntries(context, Paginate(QueryRows(context, assessment: null), page, size), cancel), cancel);
 
     /// <summary>Returns a page of audit entries about an assessment and its candidates, newest first.</summary>
     public Task<IReadOnlyList<AuditEntry>?> ListPageForAssessment(
         Guid user, Guid teamId, Guid assessment, int page, int size, CancellationToken cancel = default) =>
-        authorizer.Read(user, teamId, TeamRight.Manage, async work =>
+        authorizer.Read(user, teamId, TeamRight.Manage, async context =>
         {
-            if (!await work.QueryAssessment(assessment).AnyAsync(cancel))
+            if (!await context.QueryAssessment(assessment).AnyAsync(cancel))
             {
                 return null;
             }
 
-            return await LoadEntries(work, Paginate(QueryRows(work, assessment), page, size), cancel);
+            return await LoadEntries(context, Paginate(QueryRows(context, assessment), page, size), cancel);
         }, cancel);
 
     /// <summary>Exports the whole audit log or one assessment's entries, newest first, and logs the download.</summary>
     public async Task<IReadOnlyList<AuditEntry>?> Export(
         Guid user, Guid teamId, Guid? assessment, CancellationToken cancel = default)
     {
-        var outcome = await authorizer.Write(user, teamId, TeamRight.Manage, async work =>
+        var outcome = await authorizer.Write(user, teamId, TeamRight.Manage, async context =>
         {
-            if (assessment is { } id && !await work.QueryAssessment(id).AnyAsync())
+            if (assessment is { } id && !await context.QueryAssessment(id).AnyAsync())
             {
                 return TeamOutcome.NotFound;
             }
 
-            await work.WriteAuditEntry(TeamAction.Downloaded, assessment ?? teamId, $"{Download.Log}");
+            await context.WriteAuditEntry(TeamAction.Downloaded, assessment ?? teamId, $"{Download.Log}");
             return TeamOutcome.Succeeded;
         }, cancel);
         if (outcome != TeamOutcome.Succeeded)
@@ -49,24 +49,24 @@ public sealed class AuditLog(TeamAuthorizer authorizer)
             return null;
         }
 
-        return await authorizer.Read(user, teamId, TeamRight.Manage, work =>
-            LoadEntries(work, QueryRows(work, assessment), cancel), cancel);
+        return await authorizer.Read(user, teamId, TeamRight.Manage, context =>
+            LoadEntries(context, QueryRows(context, assessment), cancel), cancel);
     }
 
     /// <summary>Logs that a member downloaded the team's scorecards, an assessment's data, or a question set.</summary>
     public Task<TeamOutcome> RecordDownload(
         Guid user, Guid teamId, Guid subject, Download download, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Read, async work =>
+        authorizer.Write(user, teamId, TeamRight.Read, async context =>
         {
             var canSeeSubject = subject == teamId
-                || await work.QueryAssessment(subject).AnyAsync()
-                || await work.QuerySets().AnyAsync(row => row.Id == subject);
+                || await context.QueryAssessment(subject).AnyAsync()
+                || await context.QuerySets().AnyAsync(row => row.Id == subject);
             if (!canSeeSubject)
             {
                 return TeamOutcome.NotFound;
             }
 
-            await work.WriteAuditEntry(TeamAction.Downloaded, subject, $"{download}");
+            await context.WriteAuditEntry(TeamAction.Downloaded, subject, $"{download}");
             return TeamOutcome.Succeeded;
         }, cancel);
 
@@ -89,17 +89,17 @@ public sealed class AuditLog(TeamAuthorizer authorizer)
     }
 
     /// <summary>Queries entries, newest first. Also matches by subject, which is all that older entries have.</summary>
-    private static IQueryable<AuditEntryRow> QueryRows(TeamContext work, Guid? assessment) => work.Db.AuditEntries
-        .Where(row => row.TeamId == work.TeamId)
+    private static IQueryable<AuditEntryRow> QueryRows(TeamContext context, Guid? assessment) => context.Db.AuditEntries
+        .Where(row => row.TeamId == context.TeamId)
         .Where(row => assessment == null || row.AssessmentId == assessment || row.Subject == assessment
-            || work.Db.Candidates.Any(
+            || context.Db.Candidates.Any(
                 candidateRow => candidateRow.Id == row.Subject && candidateRow.AssessmentId == assessment))
         .OrderByDescending(row => row.Id);
 
     private static async Task<IReadOnlyList<AuditEntry>> LoadEntries(
-        TeamContext work, IQueryable<AuditEntryRow> rows, CancellationToken cancel)
+        TeamContext context, IQueryable<AuditEntryRow> rows, CancellationToken cancel)
     {
-        var db = work.Db;
+        var db = context.Db;
         var entries =
             from row in rows
             from person in db.Candidates.Where(candidateRow => candidateRow.Id == row.Subject).DefaultIfEmpty()
@@ -130,7 +130,7 @@ public sealed class AuditLog(TeamAuthorizer authorizer)
                 Reason = row.Reason,
                 Affected = row.Affected,
             };
-        var unscored = await LiveInterviewPanels.ListUnscoredCandidates(work, cancel);
+        var unscored = await LiveInterviewPanels.ListUnscoredCandidates(context, cancel);
         var loaded = await entries.ToListAsync(cancel);
         return loaded.ConvertAll(entry => unscored.Contains(entry.Subject) ? HideDecision(entry) : entry);
     }

@@ -20,11 +20,11 @@ internal sealed class CreatorLookup
         _entries = entries;
     }
 
-    public static async Task<CreatorLookup> Load(TeamContext work, CancellationToken cancel)
+    public static async Task<CreatorLookup> Load(TeamContext context, CancellationToken cancel)
     {
-        var db = work.Db;
+        var db = context.Db;
         var entries = await db.AuditEntries
-            .Where(row => row.TeamId == work.TeamId && CreationActions.Contains(row.Action))
+            .Where(row => row.TeamId == context.TeamId && CreationActions.Contains(row.Action))
             .Select(row => new CreationEntry(
                 row,
                 db.Accounts.Where(account => account.Id == row.By).Select(account => account.Email).FirstOrDefault()))

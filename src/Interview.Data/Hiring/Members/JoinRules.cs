@@ -16,8 +16,8 @@ public sealed class JoinRules(ITransactionRunner transactions, TimeProvider time
     /// <summary>Lists a team's join rules, oldest first.</summary>
     public Task<IReadOnlyList<JoinRule>?> ListForTeam(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<JoinRule>>(user, teamId, TeamRight.Manage, async work =>
-            await QueryForTeam(work)
+        authorizer.Read<IReadOnlyList<JoinRule>>(user, teamId, TeamRight.Manage, async context =>
+            await QueryForTeam(context)
                 .OrderBy(row => row.Id)
                 .Select(row => new JoinRule(row.Id, new CompanySignIn(row.Provider, row.Domain), row.Role))
                 .ToListAsync(cancel), cancel);
@@ -25,9 +25,9 @@ public sealed class JoinRules(ITransactionRunner transactions, TimeProvider time
     /// <summary>Lists the provider and domain pairs for which this owner can set a join rule.</summary>
     public Task<IReadOnlyList<CompanySignIn>?> ListEligibleCompanies(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<CompanySignIn>>(user, teamId, TeamRight.Manage, async work =>
+        authorizer.Read<IReadOnlyList<CompanySignIn>>(user, teamId, TeamRight.Manage, async context =>
         {
-            var known = await work.Db.SignIns
+            var known = await context.Db.SignIns
                 .Where(row => row.AccountId == user && row.Provider != null && row.Domain != null)
                 .Select(row => new { row.Provider, row.Domain })
                 .Distinct()
@@ -46,7 +46,7 @@ public sealed class JoinRules(ITransactionRunner transactions, TimeProvider time
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<TeamOutcome> Set(
         Guid user, Guid teamId, CompanySignIn company, TeamRole role, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Manage, async work =>
+        authorizer.Write(user, teamId, TeamRight.Manage, async context =>
         {
             var (provider, domain) = company;
             if (!Enum.IsDefined(role) || role == TeamRole.Owner)
@@ -54,34 +54,34 @@ public sealed class JoinRules(ITransactionRunner transactions, TimeProvider time
                 return TeamOutcome.InvalidChoice;
             }
 
-            var isVerified = await work.Db.SignIns.AnyAsync(
+            var isVerified = await context.Db.SignIns.AnyAsync(
                 row => row.AccountId == user && row.Provider == provider && row.Domain == domain);
             if (!isVerified)
             {
                 return TeamOutcome.UnverifiedDomain;
             }
 
-            await work.Lock();
-            var replaced = QueryForTeam(work).Where(row => row.Provider == provider && row.Domain == domain);
+            await context.Lock();
+            var replaced = QueryForTeam(context).Where(row => row.Provider == provider && row.Domain == domain);
             var replacedIds = await replaced.Select(row => row.Id).ToListAsync();
             await replaced.ExecuteDeleteAsync();
-            await DeletionLog.AddRange(work.Db, DeletionKind.JoinRule, replacedIds, work.Now);
+            await DeletionLog.AddRange(context.Db, DeletionKind.JoinRule, replacedIds, context.Now);
             var rule = new JoinRuleRow
             {
-                Id = Guid.CreateVersion7(work.Now),
+                Id = Guid.CreateVersion7(context.Now),
                 TeamId = teamId,
                 Provider = provider,
                 Domain = domain,
                 Role = role,
             };
-            work.Db.JoinRules.Add(rule);
-            await work.WriteAuditEntry(TeamAction.SetJoinRule, rule.Id, domain);
+            context.Db.JoinRules.Add(rule);
+            await context.WriteAuditEntry(TeamAction.SetJoinRule, rule.Id, domain);
             return TeamOutcome.Succeeded;
         }, cancel);
 
     /// <summary>Removes a join rule. Members who joined through it stay.</summary>
     public Task<TeamOutcome> Remove(Guid user, Guid teamId, Guid rule, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Manage, work => Remove(work, rule), cancel);
+        authorizer.Write(user, teamId, TeamRight.Manage, context => Remove(context, rule), cancel);
 
     /// <summary>Records a sign-in's verified company domain, and adds the user to teams with a matching rule.</summary>
     /// <param name="signIn">The sign-in ID returned by <see cref="Accounts.SignIns.Begin"/>.</param>
@@ -148,26 +148,26 @@ public sealed class JoinRules(ITransactionRunner transactions, TimeProvider time
         return true;
     }
 
-    internal static async Task<TeamOutcome> Remove(TeamContext work, Guid rule)
+    internal static async Task<TeamOutcome> Remove(TeamContext context, Guid rule)
     {
         var domain =
-            await QueryForTeam(work).Where(row => row.Id == rule).Select(row => row.Domain).SingleOrDefaultAsync();
+            await QueryForTeam(context).Where(row => row.Id == rule).Select(row => row.Domain).SingleOrDefaultAsync();
         if (domain is null)
         {
             return TeamOutcome.NotFound;
         }
 
-        var deleted = await QueryForTeam(work).Where(row => row.Id == rule).ExecuteDeleteAsync();
+        var deleted = await QueryForTeam(context).Where(row => row.Id == rule).ExecuteDeleteAsync();
         if (deleted == 0)
         {
             return TeamOutcome.NotFound;
         }
 
-        await DeletionLog.Add(work.Db, DeletionKind.JoinRule, rule, work.Now);
-        await work.WriteAuditEntry(TeamAction.RemovedJoinRule, rule, domain);
+        await DeletionLog.Add(context.Db, DeletionKind.JoinRule, rule, context.Now);
+        await context.WriteAuditEntry(TeamAction.RemovedJoinRule, rule, domain);
         return TeamOutcome.Succeeded;
     }
 
-    internal static IQueryable<JoinRuleRow> QueryForTeam(TeamContext work) =>
-        work.Db.JoinRules.Where(row => row.TeamId == work.TeamId);
+    internal static IQueryable<JoinRuleRow> QueryForTeam(TeamContext context) =>
+        context.Db.JoinRules.Where(row => row.TeamId == context.TeamId);
 }

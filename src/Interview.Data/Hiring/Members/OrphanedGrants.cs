@@ -14,7 +14,7 @@ public sealed class OrphanedGrants(TeamAuthorizer authorizer)
     public Task<IReadOnlyList<OrphanedGrant>?> ListForTeam(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
         authorizer.Read<IReadOnlyList<OrphanedGrant>>(
-            user, teamId, TeamRight.Manage, async work => await ListUnresolved(work, cancel), cancel);
+            user, teamId, TeamRight.Manage, async context => await ListUnresolved(context, cancel), cancel);
 
     /// <summary>Revokes the access that a former, demoted, or blocked member created.</summary>
     public Task<TeamOutcome> Withdraw(Guid user, Guid teamId, Guid member, CancellationToken cancel = default) =>
@@ -22,12 +22,12 @@ public sealed class OrphanedGrants(TeamAuthorizer authorizer)
             user,
             teamId,
             TeamRight.Manage,
-            work => ResolveAll(work, member, grant => grant.Kind switch
+            context => ResolveAll(context, member, grant => grant.Kind switch
             {
-                GrantKind.Key => ApiKeys.Withdraw(work, grant.Id),
-                GrantKind.ReportLink => ReportLinks.Withdraw(work, grant.Id),
-                GrantKind.Webhook => WebhookEndpoints.Remove(work, grant.Id),
-                _ => JoinRules.Remove(work, grant.Id),
+                GrantKind.Key => ApiKeys.Withdraw(context, grant.Id),
+                GrantKind.ReportLink => ReportLinks.Withdraw(context, grant.Id),
+                GrantKind.Webhook => WebhookEndpoints.Remove(context, grant.Id),
+                _ => JoinRules.Remove(context, grant.Id),
             }),
             cancel);
 
@@ -37,13 +37,14 @@ public sealed class OrphanedGrants(TeamAuthorizer authorizer)
             user,
             teamId,
             TeamRight.Manage,
-            work => ResolveAll(
-                work, member, grant => work.WriteAuditEntry(TeamAction.KeptLeftover, grant.Id, $"{grant.Kind}")),
+            context => ResolveAll(
+                context, member, grant => context.WriteAuditEntry(TeamAction.KeptLeftover, grant.Id, $"{grant.Kind}")),
             cancel);
 
-    private static async Task<TeamOutcome> ResolveAll(TeamContext work, Guid member, Func<OrphanedGrant, Task> decide)
+    private static async Task<TeamOutcome> ResolveAll(
+        TeamContext context, Guid member, Func<OrphanedGrant, Task> decide)
     {
-        var unresolved = await ListUnresolved(work, CancellationToken.None);
+        var unresolved = await ListUnresolved(context, CancellationToken.None);
         var memberGrants = unresolved.FindAll(grant => grant.Maker.Id == member);
         foreach (var grant in memberGrants)
         {
@@ -57,16 +58,16 @@ public sealed class OrphanedGrants(TeamAuthorizer authorizer)
     /// Lists the grants that need a decision. An owner's decision counts only while they remain an owner, so no one
     /// can keep their own key for later.
     /// </summary>
-    private static async Task<List<OrphanedGrant>> ListUnresolved(TeamContext work, CancellationToken cancel)
+    private static async Task<List<OrphanedGrant>> ListUnresolved(TeamContext context, CancellationToken cancel)
     {
-        var roles = await work.Db.Members
-            .Where(row => row.TeamId == work.TeamId)
-            .Where(row => work.Db.Accounts.Any(account => account.Id == row.UserId && account.BlockedAt == null))
+        var roles = await context.Db.Members
+            .Where(row => row.TeamId == context.TeamId)
+            .Where(row => context.Db.Accounts.Any(account => account.Id == row.UserId && account.BlockedAt == null))
             .ToDictionaryAsync(row => row.UserId, row => row.Role, cancel);
-        var kept = await work.Db.AuditEntries
-            .Where(row => row.TeamId == work.TeamId && row.Action == TeamAction.KeptLeftover)
+        var kept = await context.Db.AuditEntries
+            .Where(row => row.TeamId == context.TeamId && row.Action == TeamAction.KeptLeftover)
             .ToListAsync(cancel);
-        var active = await ListActive(work, cancel);
+        var active = await ListActive(context, cancel);
         return active.FindAll(grant => IsOrphaned(grant) && !IsKeptByOwner(grant));
 
         bool IsOrphaned(OrphanedGrant grant)
@@ -81,16 +82,17 @@ public sealed class OrphanedGrants(TeamAuthorizer authorizer)
         bool HasRight(Guid person, TeamRight right) => roles.TryGetValue(person, out var role) && role.Allows(right);
     }
 
-    private static async Task<List<OrphanedGrant>> ListActive(TeamContext work, CancellationToken cancel)
+    private static async Task<List<OrphanedGrant>> ListActive(TeamContext context, CancellationToken cancel)
     {
-        var creators = await CreatorLookup.Load(work, cancel);
-        var links = await ReportLinks.QueryForTeam(work).Where(row => row.ExpiresAt > work.Now).ToListAsync(cancel);
+        var creators = await CreatorLookup.Load(context, cancel);
+        var links = await ReportLinks.QueryForTeam(context).Where(row => row.ExpiresAt > context.Now)
+            .ToListAsync(cancel);
         return
         [
-            .. await LoadGrants(GrantKind.Key, ApiKeys.QueryActive(work).Select(row => row.Id)),
+            .. await LoadGrants(GrantKind.Key, ApiKeys.QueryActive(context).Select(row => row.Id)),
             .. links.Select(link => new OrphanedGrant(link.Id, GrantKind.ReportLink, creators.GetCreator(link))),
-            .. await LoadGrants(GrantKind.Webhook, WebhookEndpoints.QueryWebhooks(work).Select(row => row.Id)),
-            .. await LoadGrants(GrantKind.JoinRule, JoinRules.QueryForTeam(work).Select(row => row.Id)),
+            .. await LoadGrants(GrantKind.Webhook, WebhookEndpoints.QueryWebhooks(context).Select(row => row.Id)),
+            .. await LoadGrants(GrantKind.JoinRule, JoinRules.QueryForTeam(context).Select(row => row.Id)),
         ];
 
         async Task<List<OrphanedGrant>> LoadGrants(GrantKind kind, IQueryable<Guid> ids) =>

@@ -14,9 +14,9 @@ public sealed record ReservedQuestionPolicy(bool AllowsAll, IReadOnlyList<Guid> 
 
     /// <summary>Lists the reserved questions, or none if the team doesn't get them.</summary>
     internal async Task<IEnumerable<Question>> ListAllowed(
-        TeamContext work, IQuestionSource bank, CancellationToken cancel)
+        TeamContext context, IQuestionSource bank, CancellationToken cancel)
     {
-        var team = await work.Db.Teams.SingleOrDefaultAsync(row => row.Id == work.TeamId, cancel);
+        var team = await context.Db.Teams.SingleOrDefaultAsync(row => row.Id == context.TeamId, cancel);
         return team is not null && Allows(team) ? bank.ReservedQuestions : [];
     }
 }

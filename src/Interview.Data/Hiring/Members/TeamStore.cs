@@ -83,15 +83,15 @@ public sealed class TeamStore(
 
     /// <summary>Returns a team and its members, or null if the user can't access it.</summary>
     public Task<Team?> Find(Guid user, Guid teamId, CancellationToken cancel = default) =>
-        authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read(user, teamId, TeamRight.Read, async context =>
         {
-            var memberRows = await work.Db.Members
+            var memberRows = await context.Db.Members
                 .Where(member => member.TeamId == teamId)
                 .OrderBy(member => member.JoinedAt).ThenBy(member => member.UserId)
                 .Select(member => new
                 {
                     Row = member,
-                    Email = work.Db.Accounts
+                    Email = context.Db.Accounts
                         .Where(account => account.Id == member.UserId)
                         .Select(account => account.Email)
                         .FirstOrDefault(),
@@ -102,26 +102,26 @@ public sealed class TeamStore(
                 {
                     Assessments = ViewerAccess.GetVisibleIds(item.Row),
                 });
-            var row = await work.Db.Teams.SingleAsync(row => row.Id == teamId, cancel);
-            return new Team(teamId, row.Name, work.Role, [.. members])
+            var row = await context.Db.Teams.SingleAsync(row => row.Id == teamId, cancel);
+            return new Team(teamId, row.Name, context.Role, [.. members])
             {
                 ReviewsSets = row.ReviewsSets,
                 ReviewsQuestions = !row.SkipsQuestionApproval,
                 HasReservedQuestions = reserved.Allows(row),
-                SeesAll = work.VisibleAssessments is null,
+                SeesAll = context.VisibleAssessments is null,
             };
         }, cancel);
 
     /// <summary>Renames a team.</summary>
     public Task<TeamOutcome> Rename(Guid user, Guid teamId, string name, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Manage, async work =>
+        authorizer.Write(user, teamId, TeamRight.Manage, async context =>
         {
             if (!IsValidName(name))
             {
                 return TeamOutcome.InvalidTeamName;
             }
 
-            var team = work.Db.Teams.Where(row => row.Id == teamId);
+            var team = context.Db.Teams.Where(row => row.Id == teamId);
             var before = (await team.SingleAsync()).Name;
             var after = name.Trim();
             var details = new AuditDetails { Detail = after, Before = before, After = after };
@@ -131,16 +131,16 @@ public sealed class TeamStore(
                 return TeamOutcome.NotFound;
             }
 
-            await work.WriteAuditEntry(TeamAction.RenamedOrganization, teamId, details);
+            await context.WriteAuditEntry(TeamAction.RenamedOrganization, teamId, details);
             return TeamOutcome.Succeeded;
         }, cancel);
 
     /// <summary>Sets whether a second person has to approve questions and question sets.</summary>
     public Task<TeamOutcome> RequireApproval(
         Guid user, Guid teamId, bool isWanted, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Manage, async work =>
+        authorizer.Write(user, teamId, TeamRight.Manage, async context =>
         {
-            var updated = await work.Db.Teams.Where(row => row.Id == teamId)
+            var updated = await context.Db.Teams.Where(row => row.Id == teamId)
                 .ExecuteUpdateAsync(rows => rows
                     .SetProperty(row => row.ReviewsSets, isWanted)
                     .SetProperty(row => row.SkipsQuestionApproval, !isWanted));
@@ -149,25 +149,25 @@ public sealed class TeamStore(
                 return TeamOutcome.NotFound;
             }
 
-            await work.WriteAuditEntry(TeamAction.ChangedApproval, teamId, isWanted ? "on" : "off");
+            await context.WriteAuditEntry(TeamAction.ChangedApproval, teamId, isWanted ? "on" : "off");
             return TeamOutcome.Succeeded;
         }, cancel);
 
     /// <summary>Creates a single-use link to join the team, valid for a week.</summary>
     /// <returns>The link's secret key, which is returned only once.</returns>
     public Task<string?> Invite(Guid user, Guid teamId, TeamRole role, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Manage, work => Invite(work, role, LinkKey.Generate()), cancel);
+        authorizer.Write(user, teamId, TeamRight.Manage, context => Invite(context, role, LinkKey.Generate()), cancel);
 
     /// <summary>Lists a team's valid member invitations, oldest first.</summary>
     public Task<IReadOnlyList<MemberInvitation>?> ListInvitations(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<MemberInvitation>>(user, teamId, TeamRight.Manage, async work =>
+        authorizer.Read<IReadOnlyList<MemberInvitation>>(user, teamId, TeamRight.Manage, async context =>
         {
-            var rows = await TeamOffboarding.QueryAuthorizedInvitations(work.Db)
-                .Where(row => row.TeamId == teamId && row.ExpiresAt > work.Now)
+            var rows = await TeamOffboarding.QueryAuthorizedInvitations(context.Db)
+                .Where(row => row.TeamId == teamId && row.ExpiresAt > context.Now)
                 .OrderBy(row => row.Id)
                 .ToListAsync(cancel);
-            var creators = await CreatorLookup.Load(work, cancel);
+            var creators = await CreatorLookup.Load(context, cancel);
             return rows.ConvertAll(
                 row => new MemberInvitation(row.Id, row.Role, row.ExpiresAt, creators.GetCreator(row.Id)));
         }, cancel);
@@ -175,9 +175,9 @@ public sealed class TeamStore(
     /// <summary>Revokes a member invitation.</summary>
     public Task<TeamOutcome> Withdraw(
         Guid user, Guid teamId, Guid invitation, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Manage, async work =>
+        authorizer.Write(user, teamId, TeamRight.Manage, async context =>
         {
-            var deleted = await work.Db.MemberInvitations
+            var deleted = await context.Db.MemberInvitations
                 .Where(row => row.TeamId == teamId && row.Id == invitation)
                 .ExecuteDeleteAsync();
             if (deleted == 0)
@@ -185,8 +185,8 @@ public sealed class TeamStore(
                 return TeamOutcome.NotFound;
             }
 
-            await DeletionLog.Add(work.Db, DeletionKind.MemberInvitation, invitation, work.Now);
-            await work.WriteAuditEntry(TeamAction.WithdrewInvitation, invitation);
+            await DeletionLog.Add(context.Db, DeletionKind.MemberInvitation, invitation, context.Now);
+            await context.WriteAuditEntry(TeamAction.WithdrewInvitation, invitation);
             return TeamOutcome.Succeeded;
         }, cancel);
 
@@ -239,54 +239,54 @@ public sealed class TeamStore(
     /// <summary>Changes a member's role, unless no owner would remain.</summary>
     public Task<TeamOutcome> ChangeRole(
         Guid user, Guid teamId, Guid member, TeamRole role, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Manage, async work =>
+        authorizer.Write(user, teamId, TeamRight.Manage, async context =>
         {
-            await work.Lock();
-            var before = await work.Db.Members
+            await context.Lock();
+            var before = await context.Db.Members
                 .SingleOrDefaultAsync(row => row.TeamId == teamId && row.UserId == member);
             if (!Enum.IsDefined(role))
             {
                 return TeamOutcome.InvalidChoice;
             }
 
-            if (role != TeamRole.Owner && !await HasOtherOwner(work.Db, teamId, member))
+            if (role != TeamRole.Owner && !await HasOtherOwner(context.Db, teamId, member))
             {
                 return TeamOutcome.LastOwner;
             }
 
-            if (!await TeamOffboarding.TryChangeRole(work.Db, teamId, member, role))
+            if (!await TeamOffboarding.TryChangeRole(context.Db, teamId, member, role))
             {
                 return TeamOutcome.NotFound;
             }
 
             var details = new AuditDetails { Detail = $"{role}", Before = $"{before!.Role}", After = $"{role}" };
-            await work.WriteAuditEntry(TeamAction.ChangedRole, member, details);
+            await context.WriteAuditEntry(TeamAction.ChangedRole, member, details);
             return TeamOutcome.Succeeded;
         }, cancel);
 
     /// <summary>Removes a member, who may be the caller, unless no owner would remain.</summary>
     public Task<TeamOutcome> Remove(Guid user, Guid teamId, Guid member, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, member == user ? TeamRight.Read : TeamRight.Manage, async work =>
+        authorizer.Write(user, teamId, member == user ? TeamRight.Read : TeamRight.Manage, async context =>
         {
-            await work.Lock();
-            if (!await HasOtherOwner(work.Db, teamId, member))
+            await context.Lock();
+            if (!await HasOtherOwner(context.Db, teamId, member))
             {
                 return TeamOutcome.LastOwner;
             }
 
-            if (!await TeamOffboarding.TryLeave(work.Db, teamId, member))
+            if (!await TeamOffboarding.TryLeave(context.Db, teamId, member))
             {
                 return TeamOutcome.NotFound;
             }
 
-            await work.WriteAuditEntry(TeamAction.RemovedMember, member);
+            await context.WriteAuditEntry(TeamAction.RemovedMember, member);
             return TeamOutcome.Succeeded;
         }, cancel);
 
     /// <summary>
     /// Creates a member invitation in the caller's transaction. Returns null if the role is undefined.
     /// </summary>
-    internal static async Task<string?> Invite(TeamContext work, TeamRole role, string key)
+    internal static async Task<string?> Invite(TeamContext context, TeamRole role, string key)
     {
         if (!Enum.IsDefined(role))
         {
@@ -295,14 +295,14 @@ public sealed class TeamStore(
 
         var invitation = new MemberInvitationRow
         {
-            Id = Guid.CreateVersion7(work.Now),
-            TeamId = work.TeamId,
+            Id = Guid.CreateVersion7(context.Now),
+            TeamId = context.TeamId,
             KeyHash = LinkKey.Hash(key),
             Role = role,
-            ExpiresAt = work.Now + InvitationLifetime,
+            ExpiresAt = context.Now + InvitationLifetime,
         };
-        work.Db.MemberInvitations.Add(invitation);
-        await work.WriteAuditEntry(TeamAction.InvitedMember, invitation.Id, $"{role}");
+        context.Db.MemberInvitations.Add(invitation);
+        await context.WriteAuditEntry(TeamAction.InvitedMember, invitation.Id, $"{role}");
         return key;
     }
 

@@ -22,9 +22,9 @@ public sealed class ViewerAccess(TeamAuthorizer authorizer)
         Guid member,
         IReadOnlyList<Guid>? assessments,
         CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Manage, async work =>
+        authorizer.Write(user, teamId, TeamRight.Manage, async context =>
         {
-            var viewerQuery = work.Db.Members.Where(
+            var viewerQuery = context.Db.Members.Where(
                 row => row.TeamId == teamId && row.UserId == member && row.Role == TeamRole.Viewer);
             var viewer = await viewerQuery.SingleOrDefaultAsync();
             if (viewer is null)
@@ -32,7 +32,7 @@ public sealed class ViewerAccess(TeamAuthorizer authorizer)
                 return TeamOutcome.NotFound;
             }
 
-            var titles = await work.QueryAssessments().ToDictionaryAsync(row => row.Id, row => row.Terms.Title);
+            var titles = await context.QueryAssessments().ToDictionaryAsync(row => row.Id, row => row.Terms.Title);
             var granted = assessments?.Where(titles.ContainsKey).Distinct().Order().ToList();
             var json = granted is null ? null : JsonSerializer.Serialize(granted);
             await viewerQuery.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Assessments, json));
@@ -41,7 +41,7 @@ public sealed class ViewerAccess(TeamAuthorizer authorizer)
                 return TeamOutcome.Succeeded;
             }
 
-            await work.WriteAuditEntry(
+            await context.WriteAuditEntry(
                 TeamAction.GaveAssessments,
                 member,
                 new AuditDetails

@@ -13,49 +13,49 @@ namespace Interview.Data.Hiring.Messages;
 internal static class DecisionMessageWriter
 {
     /// <summary>Saves a message, queues its email if it has one, and logs it.</summary>
-    public static async Task Save(TeamContext work, DecisionStatus stage, DecisionMailing letter, byte[]? email)
+    public static async Task Save(TeamContext context, DecisionStatus stage, DecisionMailing letter, byte[]? email)
     {
         var withoutEmail = letter.IsCopied ? (EmailState?)null : EmailState.NoServer;
         var state = email is null ? withoutEmail : EmailState.Waiting;
         if (stage.Source.IsTest)
         {
-            await InvitationStore.SetSentDecision(work.QueryCandidate(stage.Id), letter, state, work.Now);
+            await InvitationStore.SetSentDecision(context.QueryCandidate(stage.Id), letter, state, context.Now);
         }
         else
         {
-            await QueryInterview(work, stage).ExecuteUpdateAsync(rows => rows
+            await QueryInterview(context, stage).ExecuteUpdateAsync(rows => rows
                 .SetProperty(row => row.SentDecision, letter.Decision)
                 .SetProperty(row => row.DecisionMessage, letter.Message)
-                .SetProperty(row => row.DecisionSentAt, work.Now)
+                .SetProperty(row => row.DecisionSentAt, context.Now)
                 .SetProperty(row => row.DecisionEmailState, state)
                 .SetProperty(row => row.DismissedDecision, (Decision?)null));
         }
 
-        await ReplaceQueuedEmail(work, stage, email);
+        await ReplaceQueuedEmail(context, stage, email);
         var sent = stage.Source.IsTest ? TeamAction.SentDecision : TeamAction.SentInterviewDecision;
-        await Log(work, letter.IsCopied ? TeamAction.CopiedDecision : sent, stage);
+        await Log(context, letter.IsCopied ? TeamAction.CopiedDecision : sent, stage);
     }
 
-    public static async Task Dismiss(TeamContext work, DecisionStatus stage)
+    public static async Task Dismiss(TeamContext context, DecisionStatus stage)
     {
         if (stage.Source.IsTest)
         {
-            await InvitationStore.DismissDecision(work.QueryCandidate(stage.Id));
+            await InvitationStore.DismissDecision(context.QueryCandidate(stage.Id));
         }
         else
         {
-            await QueryInterview(work, stage)
+            await QueryInterview(context, stage)
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DismissedDecision, stage.Decision));
         }
 
-        await Log(work, TeamAction.DismissedDecision, stage);
+        await Log(context, TeamAction.DismissedDecision, stage);
     }
 
     /// <summary>Takes back these people's unsent messages about a decision that's no longer the latest.</summary>
-    public static async Task CancelOutdatedEmails(TeamContext work, List<Guid> candidates)
+    public static async Task CancelOutdatedEmails(TeamContext context, List<Guid> candidates)
     {
-        var records = await CandidateIdentity.ListRecords(work, candidates);
-        var queued = await work.Db.Emails
+        var records = await CandidateIdentity.ListRecords(context, candidates);
+        var queued = await context.Db.Emails
             .Where(row => records.Contains(row.CandidateId!.Value) && row.Later == FollowUpEmailKind.Decision)
             .Select(row => new { row.Id, row.Tries, Stage = row.InterviewId ?? row.CandidateId!.Value })
             .ToListAsync();
@@ -64,27 +64,27 @@ internal static class DecisionMessageWriter
             return;
         }
 
-        var statuses = await DecisionStatusReader.ListUnredacted(work, queued.ConvertAll(email => email.Stage));
+        var statuses = await DecisionStatusReader.ListUnredacted(context, queued.ConvertAll(email => email.Stage));
         foreach (var status in statuses.Where(status => status.Sent?.Decision != status.RoleDecision))
         {
             var email = queued.Find(email => email.Stage == status.Id)!;
-            var row = work.Db.Emails.Where(other => other.Id == email.Id);
+            var row = context.Db.Emails.Where(other => other.Id == email.Id);
             if (email.Tries > 0 && status.Sent?.Email == EmailState.Waiting)
             {
                 // It's being sent right now, so its outcome will be recorded. It gets no second attempt.
-                await row.ExecuteUpdateAsync(rows => rows.SetProperty(other => other.ExpiresAt, work.Now));
+                await row.ExecuteUpdateAsync(rows => rows.SetProperty(other => other.ExpiresAt, context.Now));
                 continue;
             }
 
             await row.ExecuteDeleteAsync();
-            await Clear(work, status);
+            await Clear(context, status);
         }
     }
 
-    public static Task<int> SaveAsTemplate(TeamContext work, StageSource source, DecisionMailing letter)
+    public static Task<int> SaveAsTemplate(TeamContext context, StageSource source, DecisionMailing letter)
     {
-        var test = work.QueryAssessment(source.Id);
-        var set = QuestionSets.QuerySet(work, source.Id);
+        var test = context.QueryAssessment(source.Id);
+        var set = QuestionSets.QuerySet(context, source.Id);
         var message = letter.Message;
         return (source.IsTest, letter.Decision == Decision.Advance) switch
         {
@@ -95,33 +95,33 @@ internal static class DecisionMessageWriter
         };
     }
 
-    private static Task<int> Clear(TeamContext work, DecisionStatus stage) => stage.Source.IsTest
-        ? InvitationStore.ClearSentDecision(work.QueryCandidate(stage.Id))
-        : QueryInterview(work, stage).ExecuteUpdateAsync(rows => rows
+    private static Task<int> Clear(TeamContext context, DecisionStatus stage) => stage.Source.IsTest
+        ? InvitationStore.ClearSentDecision(context.QueryCandidate(stage.Id))
+        : QueryInterview(context, stage).ExecuteUpdateAsync(rows => rows
             .SetProperty(row => row.SentDecision, (Decision?)null)
             .SetProperty(row => row.DecisionMessage, (string?)null)
             .SetProperty(row => row.DecisionSentAt, (DateTimeOffset?)null)
             .SetProperty(row => row.DecisionEmailState, (EmailState?)null));
 
-    private static IQueryable<LiveInterviewRow> QueryInterview(TeamContext work, DecisionStatus stage) =>
-        work.Db.LiveInterviews.Where(row => row.Id == stage.Id);
+    private static IQueryable<LiveInterviewRow> QueryInterview(TeamContext context, DecisionStatus stage) =>
+        context.Db.LiveInterviews.Where(row => row.Id == stage.Id);
 
-    private static Task Log(TeamContext work, TeamAction action, DecisionStatus stage) => work.WriteAuditEntry(
+    private static Task Log(TeamContext context, TeamAction action, DecisionStatus stage) => context.WriteAuditEntry(
         action,
         stage.Record,
         new AuditDetails { Detail = stage.Source.IsTest ? "" : stage.Source.Title, After = $"{stage.Decision}" });
 
-    private static async Task ReplaceQueuedEmail(TeamContext work, DecisionStatus stage, byte[]? email)
+    private static async Task ReplaceQueuedEmail(TeamContext context, DecisionStatus stage, byte[]? email)
     {
         // Cancel the stage's queued follow-up emails, because an earlier decision must not arrive after this one.
-        await work.Db.Emails
+        await context.Db.Emails
             .Where(row => row.CandidateId == stage.Record && row.InterviewId == stage.InterviewId && row.Later != null)
             .ExecuteDeleteAsync();
         if (email is not null)
         {
             var queued = EmailQueue.CreateRow(
-                email, work.Now, EmailQueue.MaxLifetime, candidate: stage.Record, later: FollowUpEmailKind.Decision);
-            work.Db.Emails.Add(queued with { InterviewId = stage.InterviewId });
+                email, context.Now, EmailQueue.MaxLifetime, candidate: stage.Record, later: FollowUpEmailKind.Decision);
+            context.Db.Emails.Add(queued with { InterviewId = stage.InterviewId });
         }
     }
 }

@@ -19,12 +19,12 @@ public sealed class DecisionMessages(TeamAuthorizer authorizer, EmailQueue queue
     /// <summary>Lists those of the given stages whose decision the member can see, or null if there's none.</summary>
     public Task<IReadOnlyList<DecisionRecipient>?> ListRecipients(
         Guid user, Guid teamId, IReadOnlyCollection<Guid> stageIds, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<DecisionRecipient>?>(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Read<IReadOnlyList<DecisionRecipient>?>(user, teamId, TeamRight.Curate, async context =>
         {
             var recipients = new List<DecisionRecipient>();
-            foreach (var status in await ListStatuses(work, stageIds, cancel))
+            foreach (var status in await ListStatuses(context, stageIds, cancel))
             {
-                var recipient = await LoadRecipient(work, status, cancel);
+                var recipient = await LoadRecipient(context, status, cancel);
 
                 // With the key, a member could act as the candidate.
                 recipients.Add(recipient with { To = recipient.To with { Key = null } });
@@ -35,15 +35,16 @@ public sealed class DecisionMessages(TeamAuthorizer authorizer, EmailQueue queue
 
     /// <summary>Counts the people who are waiting to be told a decision.</summary>
     public Task<int?> CountUntold(Guid user, Guid teamId, CancellationToken cancel = default) =>
-        authorizer.Read<int?>(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Read<int?>(user, teamId, TeamRight.Curate, async context =>
         {
-            var waiting = await new DecisionStatusReader(work, written, cancel).ListWaiting();
+            var waiting = await new DecisionStatusReader(context, written, cancel).ListWaiting();
             if (waiting.Count < 2)
             {
                 return waiting.Count;
             }
 
-            var firstRecords = await CandidateIdentity.MapToFirstRecords(work, CandidateIdentity.QueryConnected(work));
+            var firstRecords = await CandidateIdentity.MapToFirstRecords(
+                context, CandidateIdentity.QueryConnected(context));
             return waiting.DistinctBy(status => firstRecords.GetValueOrDefault(status.Record, status.Record)).Count();
         }, cancel);
 
@@ -59,13 +60,14 @@ public sealed class DecisionMessages(TeamAuthorizer authorizer, EmailQueue queue
         }
 
         var emails = await authorizer.Read(
-            user, teamId, TeamRight.Curate, work => BuildEmails(work, letter, cancel), cancel);
+            user, teamId, TeamRight.Curate, context => BuildEmails(context, letter, cancel), cancel);
         if (emails is null)
         {
             return TeamOutcome.NotFound;
         }
 
-        return await authorizer.Write(user, teamId, TeamRight.Curate, work => TellAll(work, letter, emails), cancel);
+        return await authorizer.Write(
+            user, teamId, TeamRight.Curate, context => TellAll(context, letter, emails), cancel);
     }
 
     /// <summary>Stops asking the team to tell these candidates, if they still have this decision.</summary>
@@ -75,13 +77,13 @@ public sealed class DecisionMessages(TeamAuthorizer authorizer, EmailQueue queue
         IReadOnlyCollection<Guid> stageIds,
         Decision decision,
         CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
-            await work.Lock();
-            var statuses = await ListStatuses(work, stageIds, CancellationToken.None);
+            await context.Lock();
+            var statuses = await ListStatuses(context, stageIds, CancellationToken.None);
             foreach (var status in statuses.Where(status => status.IsWaiting && status.Decision == decision))
             {
-                await DecisionMessageWriter.Dismiss(work, status);
+                await DecisionMessageWriter.Dismiss(context, status);
             }
 
             return statuses.Count == 0 ? TeamOutcome.NotFound : TeamOutcome.Succeeded;
@@ -102,20 +104,20 @@ public sealed class DecisionMessages(TeamAuthorizer authorizer, EmailQueue queue
         select other.Email).FirstOrDefaultAsync(cancel);
 
     private Task<List<DecisionStatus>> ListStatuses(
-        TeamContext work, IEnumerable<Guid> ids, CancellationToken cancel) =>
-        new DecisionStatusReader(work, written, cancel).List([.. ids]);
+        TeamContext context, IEnumerable<Guid> ids, CancellationToken cancel) =>
+        new DecisionStatusReader(context, written, cancel).List([.. ids]);
 
     private async Task<DecisionRecipient> LoadRecipient(
-        TeamContext work, DecisionStatus status, CancellationToken cancel)
+        TeamContext context, DecisionStatus status, CancellationToken cancel)
     {
-        var record = await work.Db.Candidates.SingleAsync(row => row.Id == status.Record, cancel);
+        var record = await context.Db.Candidates.SingleAsync(row => row.Id == status.Record, cancel);
         if (string.IsNullOrEmpty(record.Email))
         {
-            record = record with { Email = await FindMergedEmail(work.Db, record.Id, cancel) ?? "" };
+            record = record with { Email = await FindMergedEmail(context.Db, record.Id, cancel) ?? "" };
         }
 
-        var test = await work.Db.Assessments.SingleAsync(row => row.Id == record.AssessmentId, cancel);
-        var to = await Addressee.Load(work.Db, test, record, queue.UnprotectKey(record.LockedKey), cancel);
+        var test = await context.Db.Assessments.SingleAsync(row => row.Id == record.AssessmentId, cancel);
+        var to = await Addressee.Load(context.Db, test, record, queue.UnprotectKey(record.LockedKey), cancel);
         if (status.Source.IsTest)
         {
             return new DecisionRecipient(status, to, test.AdvanceMessage, test.DeclineMessage)
@@ -125,7 +127,7 @@ public sealed class DecisionMessages(TeamAuthorizer authorizer, EmailQueue queue
         }
 
         // The record's test may be for another role. Unlike a test's title, a set's can contain a link.
-        var set = await QuestionSets.QuerySet(work, status.Source.Id).SingleAsync(cancel);
+        var set = await QuestionSets.QuerySet(context, status.Source.Id).SingleAsync(cancel);
         var terms = to.Terms with { Title = EmailedNames.IsPlain(set.Title) ? set.Title : "" };
         to = to with { Terms = terms, IsAboutInterview = true };
         return new DecisionRecipient(status, to, set.AdvanceMessage, set.DeclineMessage)
@@ -136,13 +138,13 @@ public sealed class DecisionMessages(TeamAuthorizer authorizer, EmailQueue queue
 
     /// <summary>Builds the encrypted emails by stage, or returns null if the member sees none of them.</summary>
     private async Task<Dictionary<Guid, byte[]>?> BuildEmails(
-        TeamContext work, DecisionMailing letter, CancellationToken cancel)
+        TeamContext context, DecisionMailing letter, CancellationToken cancel)
     {
-        var statuses = await ListStatuses(work, letter.Candidates, cancel);
+        var statuses = await ListStatuses(context, letter.Candidates, cancel);
         var emails = new Dictionary<Guid, byte[]>();
         foreach (var status in statuses.Where(_ => letter is { Write: not null, IsCopied: false }))
         {
-            if (await LoadRecipient(work, status, cancel) is { HasEmail: true } recipient)
+            if (await LoadRecipient(context, status, cancel) is { HasEmail: true } recipient)
             {
                 emails[status.Id] = queue.Protect(letter.Write!(recipient.To));
             }
@@ -152,25 +154,25 @@ public sealed class DecisionMessages(TeamAuthorizer authorizer, EmailQueue queue
     }
 
     private async Task<TeamResult<int>> TellAll(
-        TeamContext work, DecisionMailing letter, Dictionary<Guid, byte[]> emails)
+        TeamContext context, DecisionMailing letter, Dictionary<Guid, byte[]> emails)
     {
-        await work.Lock();
-        var statuses = await ListStatuses(work, letter.Candidates, CancellationToken.None);
+        await context.Lock();
+        var statuses = await ListStatuses(context, letter.Candidates, CancellationToken.None);
         statuses.RemoveAll(status => !status.CanTell || status.Decision != letter.Decision || IsRepeat(status));
         var emailCount = statuses.Count(status => emails.ContainsKey(status.Id));
-        if (emailCount > 0 && !await InvitationEmails.TryReserveQuota(work, emailCount, TeamAction.EmailedDecisions))
+        if (emailCount > 0 && !await InvitationEmails.TryReserveQuota(context, emailCount, TeamAction.EmailedDecisions))
         {
             return TeamOutcome.TooManyDecisionEmails;
         }
 
         foreach (var status in statuses)
         {
-            await DecisionMessageWriter.Save(work, status, letter, emails.GetValueOrDefault(status.Id));
+            await DecisionMessageWriter.Save(context, status, letter, emails.GetValueOrDefault(status.Id));
         }
 
         foreach (var source in statuses.Select(status => status.Source).Distinct().Where(_ => letter.SavesAsTemplate))
         {
-            await DecisionMessageWriter.SaveAsTemplate(work, source, letter);
+            await DecisionMessageWriter.SaveAsTemplate(context, source, letter);
         }
 
         return statuses.Count;

@@ -10,23 +10,24 @@ namespace Interview.Data.Hiring.Messages;
 
 /// <summary>Loads what candidates were told, during one request.</summary>
 /// <remarks>It leaves out those who withdrew, and those whom the member must grade or score first.</remarks>
-internal sealed class DecisionStatusReader(TeamContext work, WrittenAnswers written, CancellationToken cancel)
+internal sealed class DecisionStatusReader(TeamContext context, WrittenAnswers written, CancellationToken cancel)
 {
     private Dictionary<Guid, LatestDecision>? _roles;
 
     /// <summary>Lists the given tests and interviews, decided or not.</summary>
     public Task<List<DecisionStatus>> List(List<Guid> ids) => Load(
-        work.Db.Candidates.Where(row => ids.Contains(row.Id)),
-        work.QueryInterviews().Where(row => ids.Contains(row.Id)));
+        context.Db.Candidates.Where(row => ids.Contains(row.Id)),
+        context.QueryInterviews().Where(row => ids.Contains(row.Id)));
 
     /// <summary>Lists the given tests and interviews for a command, which shows none of them.</summary>
-    public static async Task<List<DecisionStatus>> ListUnredacted(TeamContext work, List<Guid> ids)
+    public static async Task<List<DecisionStatus>> ListUnredacted(TeamContext context, List<Guid> ids)
     {
-        var roles = await LatestDecisions.LoadByStage(work, CancellationToken.None);
+        var roles = await LatestDecisions.LoadByStage(context, CancellationToken.None);
         List<DecisionStatus> statuses =
         [
-            .. await QueryTests(work, work.Db.Candidates.Where(row => ids.Contains(row.Id))).ToListAsync(),
-            .. await QueryInterviews(work, work.QueryInterviews().Where(row => ids.Contains(row.Id))).ToListAsync(),
+            .. await QueryTests(context, context.Db.Candidates.Where(row => ids.Contains(row.Id))).ToListAsync(),
+            .. await QueryInterviews(context, context.QueryInterviews().Where(row => ids.Contains(row.Id)))
+            .ToListAsync(),
         ];
         return statuses.ConvertAll(status => status with { Role = roles.GetValueOrDefault(status.Id) });
     }
@@ -35,12 +36,13 @@ internal sealed class DecisionStatusReader(TeamContext work, WrittenAnswers writ
     {
         // These filters only keep a large test's told candidates, and their messages, out of memory.
         var interviewed = (await LoadRoles()).Keys.ToList();
-        var tests = work.Db.Candidates.Where(row => row.Decision != Decision.Open && row.SessionId != null).Where(row =>
+        var tests = context.Db.Candidates.Where(row => row.Decision != Decision.Open && row.SessionId != null)
+            .Where(row =>
             row.SentDecision == null
             || row.SentDecision != row.Decision
             || (row.DecisionEmailState != null && row.DecisionEmailState != EmailState.Sent)
             || interviewed.Contains(row.Id));
-        var statuses = await Load(tests, work.QueryInterviews().Where(row => row.Decision != Decision.Open));
+        var statuses = await Load(tests, context.QueryInterviews().Where(row => row.Decision != Decision.Open));
         return statuses.FindAll(status => status.IsWaiting);
     }
 
@@ -48,15 +50,15 @@ internal sealed class DecisionStatusReader(TeamContext work, WrittenAnswers writ
         sent is null || message is null || at is null ? null : new(sent.Value, message, at.Value, email);
 
     private async Task<Dictionary<Guid, LatestDecision>> LoadRoles() =>
-        _roles ??= await LatestDecisions.LoadByStage(work, cancel);
+        _roles ??= await LatestDecisions.LoadByStage(context, cancel);
 
     private async Task<List<DecisionStatus>> Load(
         IQueryable<CandidateRow> tests, IQueryable<LiveInterviewRow> interviews)
     {
         List<DecisionStatus> statuses =
         [
-            .. await QueryTests(work, tests).ToListAsync(cancel),
-            .. await QueryInterviews(work, interviews).ToListAsync(cancel),
+            .. await QueryTests(context, tests).ToListAsync(cancel),
+            .. await QueryInterviews(context, interviews).ToListAsync(cancel),
         ];
         if (statuses.Count == 0)
         {
@@ -64,17 +66,17 @@ internal sealed class DecisionStatusReader(TeamContext work, WrittenAnswers writ
         }
 
         var ids = statuses.ConvertAll(status => status.Record);
-        var records = work.Db.Candidates.Where(row => ids.Contains(row.Id));
-        var hidden = await written.ListBlindCandidates(work, records, cancel);
-        hidden.UnionWith(await LiveInterviewPanels.ListUnscoredCandidates(work, cancel));
+        var records = context.Db.Candidates.Where(row => ids.Contains(row.Id));
+        var hidden = await written.ListBlindCandidates(context, records, cancel);
+        hidden.UnionWith(await LiveInterviewPanels.ListUnscoredCandidates(context, cancel));
         statuses.RemoveAll(status => hidden.Contains(status.Record));
         var roles = await LoadRoles();
         return statuses.ConvertAll(status => status with { Role = roles.GetValueOrDefault(status.Id) });
     }
 
-    private static IQueryable<DecisionStatus> QueryTests(TeamContext work, IQueryable<CandidateRow> records) =>
+    private static IQueryable<DecisionStatus> QueryTests(TeamContext context, IQueryable<CandidateRow> records) =>
         from row in records
-        join test in work.QueryAssessments() on row.AssessmentId equals test.Id
+        join test in context.QueryAssessments() on row.AssessmentId equals test.Id
         where !row.IsColleague && row.Name != null
         orderby row.Id
         select new DecisionStatus(
@@ -86,10 +88,10 @@ internal sealed class DecisionStatusReader(TeamContext work, WrittenAnswers writ
             row.DismissedDecision != null && row.DismissedDecision == row.Decision);
 
     private static IQueryable<DecisionStatus> QueryInterviews(
-        TeamContext work, IQueryable<LiveInterviewRow> interviews) =>
+        TeamContext context, IQueryable<LiveInterviewRow> interviews) =>
         from row in interviews
-        join record in work.Db.Candidates on row.CandidateId equals record.Id
-        join set in work.Db.QuestionSets on row.SetId equals set.Id
+        join record in context.Db.Candidates on row.CandidateId equals record.Id
+        join set in context.Db.QuestionSets on row.SetId equals set.Id
         where row.CanceledAt == null && record.Name != null
         orderby row.Id
         select new DecisionStatus(

@@ -20,12 +20,13 @@ public sealed class EarlierDeadlines(TeamAuthorizer authorizer, EmailQueue queue
         Func<Addressee, Email>? writeEmail,
         CancellationToken cancel = default)
     {
-        return Shorten(user, teamId, List, work => Assessments.SaveTerms(work, assessment, terms), writeEmail, cancel);
+        return Shorten(
+            user, teamId, List, context => Assessments.SaveTerms(context, assessment, terms), writeEmail, cancel);
 
-        async Task<List<Affected>> List(TeamContext work)
+        async Task<List<Affected>> List(TeamContext context)
         {
-            var invited = work.QueryTeamCandidates().Where(row => row.AssessmentId == assessment);
-            var affected = await LoadAffected(work, invited, terms.ClosesAt);
+            var invited = context.QueryTeamCandidates().Where(row => row.AssessmentId == assessment);
+            var affected = await LoadAffected(context, invited, terms.ClosesAt);
             return affected.ConvertAll(person => person with { To = person.To with { Terms = terms } });
         }
     }
@@ -44,23 +45,24 @@ public sealed class EarlierDeadlines(TeamAuthorizer authorizer, EmailQueue queue
     {
         return Shorten(user, teamId, List, Save, writeEmail, cancel);
 
-        Task<List<Affected>> List(TeamContext work) => LoadAffected(work, work.QueryCandidate(candidate), startBy);
+        Task<List<Affected>> List(TeamContext context) =>
+            LoadAffected(context, context.QueryCandidate(candidate), startBy);
 
-        async Task<TeamOutcome> Save(TeamContext work) =>
-            (await InvitationStore.Apply(work, candidate, record => record.Update(extraMinutes, startBy))).Outcome;
+        async Task<TeamOutcome> Save(TeamContext context) =>
+            (await InvitationStore.Apply(context, candidate, record => record.Update(extraMinutes, startBy))).Outcome;
     }
 
     private static async Task<List<Affected>> LoadAffected(
-        TeamContext work, IQueryable<CandidateRow> invited, DateTimeOffset deadline)
+        TeamContext context, IQueryable<CandidateRow> invited, DateTimeOffset deadline)
     {
-        var rows = await PromisedDeadlines.ListLosingTime(work, invited, deadline);
+        var rows = await PromisedDeadlines.ListLosingTime(context, invited, deadline);
         if (rows.Count == 0)
         {
             return [];
         }
 
-        var test = await work.QueryAssessment(rows[0].AssessmentId).SingleAsync();
-        var first = await Addressee.Load(work.Db, test, rows[0], key: null, CancellationToken.None);
+        var test = await context.QueryAssessment(rows[0].AssessmentId).SingleAsync();
+        var first = await Addressee.Load(context.Db, test, rows[0], key: null, CancellationToken.None);
         return rows.ConvertAll(row => new Affected(
             row.Id,
             first with { Person = new NewCandidate(row.Name!, row.Email!) { Deadline = deadline } },
@@ -68,34 +70,35 @@ public sealed class EarlierDeadlines(TeamAuthorizer authorizer, EmailQueue queue
     }
 
     /// <summary>Cancels reminders that name the old deadline, or that would arrive right after this message.</summary>
-    private static async Task CancelReminders(TeamContext work, List<Affected> affected)
+    private static async Task CancelReminders(TeamContext context, List<Affected> affected)
     {
         var ids = affected.ConvertAll(person => person.Id);
-        await work.Db.Emails
+        await context.Db.Emails
             .Where(row => ids.Contains(row.CandidateId!.Value) && row.Later == FollowUpEmailKind.Reminder)
             .ExecuteDeleteAsync();
         if (affected is [{ To: var to }, ..]
-            && !CandidateReminders.IsEarlyEnough(to.Terms, work.Now, to.Person.Deadline))
+            && !CandidateReminders.IsEarlyEnough(to.Terms, context.Now, to.Person.Deadline))
         {
-            await InvitationStore.ClearReminder(work.Db.Candidates.Where(row => ids.Contains(row.Id)));
+            await InvitationStore.ClearReminder(context.Db.Candidates.Where(row => ids.Contains(row.Id)));
         }
     }
 
     /// <summary>Queues the emails if the team's quota allows all of them, and returns who gets one.</summary>
     private static async Task<HashSet<Affected>> Enqueue(
-        TeamContext work, List<Affected> affected, Dictionary<Affected, byte[]> emails)
+        TeamContext context, List<Affected> affected, Dictionary<Affected, byte[]> emails)
     {
         var emailed = affected.Where(emails.ContainsKey).ToHashSet();
-        if (emailed.Count == 0 || !await InvitationEmails.TryReserveQuota(work, emailed.Count))
+        if (emailed.Count == 0 || !await InvitationEmails.TryReserveQuota(context, emailed.Count))
         {
             return [];
         }
 
         // Like a reminder, it's canceled when they start or lose their link.
         const FollowUpEmailKind Kind = FollowUpEmailKind.Reminder;
-        work.Db.Emails.AddRange(emailed.Select(person =>
-            EmailQueue.CreateRow(emails[person], work.Now, EmailQueue.MaxLifetime, candidate: person.Id, later: Kind)));
-        await work.Db.SaveChangesAsync();
+        context.Db.Emails.AddRange(emailed.Select(person =>
+            EmailQueue.CreateRow(
+                emails[person], context.Now, EmailQueue.MaxLifetime, candidate: person.Id, later: Kind)));
+        await context.Db.SaveChangesAsync();
         return emailed;
     }
 
@@ -117,18 +120,18 @@ public sealed class EarlierDeadlines(TeamAuthorizer authorizer, EmailQueue queue
         }
 
         return await authorizer.Write<TeamResult<List<DeadlineRecipient>>>(
-            user, teamId, TeamRight.Curate, async work =>
+            user, teamId, TeamRight.Curate, async context =>
             {
-                await work.Lock();
-                var affected = await list(work);
-                var outcome = await save(work);
+                await context.Lock();
+                var affected = await list(context);
+                var outcome = await save(context);
                 if (outcome != TeamOutcome.Succeeded)
                 {
                     return outcome;
                 }
 
-                await CancelReminders(work, affected);
-                var emailed = await Enqueue(work, affected, emails);
+                await CancelReminders(context, affected);
+                var emailed = await Enqueue(context, affected, emails);
                 return affected.ConvertAll(person => new DeadlineRecipient(person.To, emailed.Contains(person)));
             }, cancel);
     }

@@ -13,20 +13,21 @@ public sealed class InvitationCopies(TeamAuthorizer authorizer, EmailQueue email
     {
         var encrypted = emails.Protect(sample);
         var address = sample.Address;
-        return authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        return authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
-            if (!await work.Db.Accounts.AnyAsync(row => row.Id == user && row.EmailConfirmed && row.Email == address))
+            if (!await context.Db.Accounts.AnyAsync(
+                row => row.Id == user && row.EmailConfirmed && row.Email == address))
             {
                 return TeamOutcome.UnconfirmedEmail;
             }
 
-            if (!await InvitationEmails.TryReserveQuota(work, count: 1, TeamAction.EmailedSample))
+            if (!await InvitationEmails.TryReserveQuota(context, count: 1, TeamAction.EmailedSample))
             {
                 return TeamOutcome.TooManySamples;
             }
 
-            work.Db.Emails.Add(EmailQueue.CreateRow(encrypted, work.Now, EmailQueue.MaxLifetime, account: user));
-            await work.Db.SaveChangesAsync();
+            context.Db.Emails.Add(EmailQueue.CreateRow(encrypted, context.Now, EmailQueue.MaxLifetime, account: user));
+            await context.Db.SaveChangesAsync();
             return TeamOutcome.Succeeded;
         }, cancel);
     }
@@ -42,21 +43,21 @@ public sealed class InvitationCopies(TeamAuthorizer authorizer, EmailQueue email
     {
         var key = LinkKey.Generate();
         var encrypted = emails.Protect(write(key));
-        return authorizer.Write(user, teamId, TeamRight.Manage, async work =>
+        return authorizer.Write(user, teamId, TeamRight.Manage, async context =>
         {
-            var issuedKey = await TeamStore.Invite(work, role, key);
+            var issuedKey = await TeamStore.Invite(context, role, key);
             if (issuedKey is null)
             {
                 return null;
             }
 
-            if (!await InvitationEmails.TryReserveQuota(work, count: 1))
+            if (!await InvitationEmails.TryReserveQuota(context, count: 1))
             {
                 return new RenewedLink(key, EmailState.OverLimit);
             }
 
-            work.Db.Emails.Add(EmailQueue.CreateRow(encrypted, work.Now, EmailQueue.MaxLifetime, account: user));
-            await work.Db.SaveChangesAsync();
+            context.Db.Emails.Add(EmailQueue.CreateRow(encrypted, context.Now, EmailQueue.MaxLifetime, account: user));
+            await context.Db.SaveChangesAsync();
             return new RenewedLink(key, EmailState.Waiting);
         }, cancel);
     }
@@ -69,15 +70,15 @@ public sealed class InvitationCopies(TeamAuthorizer authorizer, EmailQueue email
     {
         var key = LinkKey.Generate();
         var email = EncryptedInvitation.Of(emails, write(key), key);
-        return authorizer.Write<TeamResult<RenewedLink>>(user, teamId, TeamRight.Curate, async work =>
+        return authorizer.Write<TeamResult<RenewedLink>>(user, teamId, TeamRight.Curate, async context =>
         {
-            var renewed = await InvitationStore.Apply(work, candidate, invitation => invitation.Renew(key));
+            var renewed = await InvitationStore.Apply(context, candidate, invitation => invitation.Renew(key));
             if (!renewed.Succeeded)
             {
                 return renewed.Outcome;
             }
 
-            var state = await EncryptedInvitation.Enqueue(work, [candidate], [email]);
+            var state = await EncryptedInvitation.Enqueue(context, [candidate], [email]);
             return new RenewedLink(key, state);
         }, cancel);
     }

@@ -29,9 +29,9 @@ public sealed class NotificationPreferences(TeamAuthorizer authorizer)
 
     /// <summary>Returns the notifications that a member is subscribed to, or null if they aren't a member.</summary>
     public Task<NoticeKinds?> GetForMember(Guid user, Guid teamId, CancellationToken cancel = default) =>
-        authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read(user, teamId, TeamRight.Read, async context =>
         {
-            var member = await QueryCurrentMember(work).SingleOrDefaultAsync(cancel);
+            var member = await QueryCurrentMember(context).SingleOrDefaultAsync(cancel);
             return member is null ? (NoticeKinds?)null : GetSubscriptions(member);
         }, cancel);
 
@@ -40,12 +40,12 @@ public sealed class NotificationPreferences(TeamAuthorizer authorizer)
     /// </summary>
     public Task<TeamOutcome> Save(
         Guid user, Guid teamId, NoticeKinds wanted, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Read, async work =>
+        authorizer.Write(user, teamId, TeamRight.Read, async context =>
         {
-            var offered = GetAvailable(work.Role);
+            var offered = GetAvailable(context.Role);
             var forHigherRoles = GetAvailable(TeamRole.Owner) & ~offered;
             var stored = (wanted & offered) | forHigherRoles;
-            var updated = await QueryCurrentMember(work)
+            var updated = await QueryCurrentMember(context)
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Wanted, stored));
             return updated == 1 ? TeamOutcome.Succeeded : TeamOutcome.NotFound;
         }, cancel);
@@ -61,6 +61,6 @@ public sealed class NotificationPreferences(TeamAuthorizer authorizer)
         return available & (member.Wanted ?? defaults);
     }
 
-    private static IQueryable<MemberRow> QueryCurrentMember(TeamContext work) =>
-        work.Db.Members.Where(row => row.TeamId == work.TeamId && row.UserId == work.User);
+    private static IQueryable<MemberRow> QueryCurrentMember(TeamContext context) =>
+        context.Db.Members.Where(row => row.TeamId == context.TeamId && row.UserId == context.User);
 }

@@ -11,46 +11,46 @@ public sealed class OpenReviews(TeamAuthorizer authorizer, OwnQuestions own)
     /// <summary>Lists the question sets, then the questions, that a member needs to approve or revise.</summary>
     public Task<IReadOnlyList<OpenReview>?> ListForMember(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<OpenReview>>(user, teamId, TeamRight.Review, async work =>
+        authorizer.Read<IReadOnlyList<OpenReview>>(user, teamId, TeamRight.Review, async context =>
         {
-            var db = work.Db;
+            var db = context.Db;
             var found = new List<OpenReview?>();
             var sets = await db.QuestionSets.Where(row => row.TeamId == teamId)
                 .Where(row => row.IsInReview || db.TeamQuestionEvents.Any(
-                    eventRow => eventRow.QuestionId == row.Id && eventRow.Step == TeamQuestionStep.SentBack))
+                    eventRow => eventRow.QuestionId == row.Id && eventRow.Step == ReviewStep.SentBack))
                 .OrderBy(row => row.Id).ToListAsync(cancel);
             var items = await db.OwnQuestions
                 .Where(row => row.OwnerId == teamId && row.OwnerKind == OwnerKind.Organization)
                 .Where(row => row.State == TeamQuestionState.InReview
                     || (row.State == TeamQuestionState.Draft && db.TeamQuestionEvents.Any(
-                        eventRow => eventRow.QuestionId == row.Id && eventRow.Step == TeamQuestionStep.SentBack)))
+                        eventRow => eventRow.QuestionId == row.Id && eventRow.Step == ReviewStep.SentBack)))
                 .OrderBy(row => row.Id).ToListAsync(cancel);
             var ids = sets.Select(row => row.Id).Concat(items.Select(row => row.Id)).ToList();
             var events = await db.TeamQuestionEvents
-                .Where(eventRow => ids.Contains(eventRow.QuestionId) && eventRow.Step != TeamQuestionStep.Commented)
+                .Where(eventRow => ids.Contains(eventRow.QuestionId) && eventRow.Step != ReviewStep.Commented)
                 .OrderBy(eventRow => eventRow.Id).ToListAsync(cancel);
             var steps = events.ToLookup(eventRow => eventRow.QuestionId);
-            found.AddRange(sets.Select(row => FindForSet(work, row, [.. steps[row.Id]])));
-            found.AddRange(items.Select(row => FindForItem(work, row, [.. steps[row.Id]])));
+            found.AddRange(sets.Select(row => FindForSet(context, row, [.. steps[row.Id]])));
+            found.AddRange(items.Select(row => FindForItem(context, row, [.. steps[row.Id]])));
             return [.. found.OfType<OpenReview>()];
         }, cancel);
 
-    private static OpenReview? FindForSet(TeamContext work, QuestionSetRow row, List<TeamQuestionEventRow> steps)
+    private static OpenReview? FindForSet(TeamContext context, QuestionSetRow row, List<TeamQuestionEventRow> steps)
     {
-        var kind = GetSetNotice(work, row, steps);
+        var kind = GetSetNotice(context, row, steps);
         return kind == NoticeKinds.None ? null : new OpenReview(kind, row.Id, row.Title, IsSet: true);
     }
 
-    private static NoticeKinds GetSetNotice(TeamContext work, QuestionSetRow row, List<TeamQuestionEventRow> steps)
+    private static NoticeKinds GetSetNotice(TeamContext context, QuestionSetRow row, List<TeamQuestionEventRow> steps)
     {
-        var isAuthor = row.ChangedBy == work.User;
+        var isAuthor = row.ChangedBy == context.User;
         if (row.IsInReview)
         {
             return GetApprovalNotice(isAuthor);
         }
 
         var isUnchanged = steps.LastOrDefault()?.ContentHash == LinkKey.Hash(row.Draft);
-        return isUnchanged ? GetChangesNotice(work, isAuthor, steps) : NoticeKinds.None;
+        return isUnchanged ? GetChangesNotice(context, isAuthor, steps) : NoticeKinds.None;
     }
 
     private static NoticeKinds GetApprovalNotice(bool isAuthor) =>
@@ -60,26 +60,26 @@ public sealed class OpenReviews(TeamAuthorizer authorizer, OwnQuestions own)
     /// Returns the member's change request notice, if any. Change requests go to the author and to the member who
     /// requested the review.
     /// </summary>
-    private static NoticeKinds GetChangesNotice(TeamContext work, bool isAuthor, List<TeamQuestionEventRow> steps)
+    private static NoticeKinds GetChangesNotice(TeamContext context, bool isAuthor, List<TeamQuestionEventRow> steps)
     {
-        if (steps is not [.., var reviewRequest, { Step: TeamQuestionStep.SentBack }])
+        if (steps is not [.., var reviewRequest, { Step: ReviewStep.SentBack }])
         {
             return NoticeKinds.None;
         }
 
-        var isRecipient = isAuthor || reviewRequest.By == work.User;
-        return isRecipient && work.Role.Allows(TeamRight.Curate) ? NoticeKinds.ChangesWanted : NoticeKinds.None;
+        var isRecipient = isAuthor || reviewRequest.By == context.User;
+        return isRecipient && context.Role.Allows(TeamRight.Curate) ? NoticeKinds.ChangesWanted : NoticeKinds.None;
     }
 
-    private OpenReview? FindForItem(TeamContext work, OwnQuestionRow row, List<TeamQuestionEventRow> steps)
+    private OpenReview? FindForItem(TeamContext context, OwnQuestionRow row, List<TeamQuestionEventRow> steps)
     {
         var isAuthor = steps.Exists(
-            eventRow => eventRow.Step == TeamQuestionStep.Written
+            eventRow => eventRow.Step == ReviewStep.Written
                 && eventRow.ContentHash == row.ContentHash
-                && eventRow.By == work.User);
+                && eventRow.By == context.User);
         var kind = row.State == TeamQuestionState.InReview
             ? GetApprovalNotice(isAuthor)
-            : GetChangesNotice(work, isAuthor, steps);
+            : GetChangesNotice(context, isAuthor, steps);
         if (kind == NoticeKinds.None)
         {
             return null;

@@ -54,32 +54,33 @@ internal static class TeamNotifications
     }
 
     /// <summary>Notifies members of answers to grade, because they were assigned or two reviewers disagree.</summary>
-    public static async Task NotifyGradesDue(TeamContext work, Guid assessment, List<Guid> graders)
+    public static async Task NotifyGradesDue(TeamContext context, Guid assessment, List<Guid> graders)
     {
-        var members = await QueryMembers(work.Db, work.TeamId)
-            .Where(row => graders.Contains(row.UserId) && row.UserId != work.User).ToListAsync();
-        Add(work.Db, members, NoticeKinds.GradesDue, assessment, work.Now);
-        await work.Db.SaveChangesAsync();
+        var members = await QueryMembers(context.Db, context.TeamId)
+            .Where(row => graders.Contains(row.UserId) && row.UserId != context.User).ToListAsync();
+        Add(context.Db, members, NoticeKinds.GradesDue, assessment, context.Now);
+        await context.Db.SaveChangesAsync();
     }
 
     /// <summary>Reports a member's workflow step on a question or question set.</summary>
-    public static async Task NotifyStep(TeamContext work, Guid item, TeamQuestionStep step)
+    public static async Task NotifyStep(TeamContext context, Guid questionId, ReviewStep step)
     {
-        if (step is TeamQuestionStep.SentToReview or TeamQuestionStep.SentBack)
+        if (step is ReviewStep.SentToReview or ReviewStep.SentBack)
         {
-            var kind = step == TeamQuestionStep.SentBack ? NoticeKinds.ChangesWanted : NoticeKinds.ApprovalDue;
-            await NotifyOthers(work, kind, item);
+            var kind = step == ReviewStep.SentBack ? NoticeKinds.ChangesWanted : NoticeKinds.ApprovalDue;
+            await NotifyOthers(context, kind, questionId);
         }
     }
 
     /// <summary>
     /// Notifies everyone but the current member. Whether it's still pending for each is checked at send time.
     /// </summary>
-    public static async Task NotifyOthers(TeamContext work, NoticeKinds kind, Guid subject)
+    public static async Task NotifyOthers(TeamContext context, NoticeKinds kind, Guid subject)
     {
-        var others = await QueryMembers(work.Db, work.TeamId).Where(row => row.UserId != work.User).ToListAsync();
-        Add(work.Db, others, kind, subject, work.Now);
-        await work.Db.SaveChangesAsync();
+        var others = await QueryMembers(context.Db, context.TeamId).Where(row => row.UserId != context.User)
+            .ToListAsync();
+        Add(context.Db, others, kind, subject, context.Now);
+        await context.Db.SaveChangesAsync();
     }
 
     /// <summary>Returns when to notify a member, given the time of their last email.</summary>

@@ -26,68 +26,68 @@ public sealed class Estimates(TeamAuthorizer authorizer, GradedAttempts attempts
     /// </summary>
     public Task<EstimateOverview?> GetSheet(
         Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
-        authorizer.Read(user, teamId, TeamRight.Review, async work =>
+        authorizer.Read(user, teamId, TeamRight.Review, async context =>
         {
-            var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
+            var row = await context.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
             if (row is null)
             {
                 return null;
             }
 
-            var stored = await LoadWithoutAttempts(work, row, cancel);
-            return await BuildSheet(work, stored, cancel);
+            var stored = await LoadWithoutAttempts(context, row, cancel);
+            return await BuildSheet(context, stored, cancel);
         }, cancel);
 
     /// <summary>Saves one estimate. Completing a sheet, or changing a completed sheet, is audited.</summary>
     public Task<TeamOutcome> Save(
         Guid user, Guid teamId, Guid assessment, int slot, int estimate, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Review, async work =>
+        authorizer.Write(user, teamId, TeamRight.Review, async context =>
         {
-            await work.Lock();
+            await context.Lock();
             if (estimate is < 0 or > CutScore.OutOf)
             {
                 return TeamOutcome.InvalidEstimate;
             }
 
-            var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync();
+            var row = await context.QueryAssessment(assessment).SingleOrDefaultAsync();
             if (row is null)
             {
                 return TeamOutcome.NotFound;
             }
 
-            var slots = (await LoadWithoutAttempts(work, row, CancellationToken.None)).Slots;
+            var slots = (await LoadWithoutAttempts(context, row, CancellationToken.None)).Slots;
             if (!slots.Any(setSlot => setSlot.Number == slot))
             {
                 return TeamOutcome.NotFound;
             }
 
-            await Replace(work, assessment, slots, slot, estimate);
+            await Replace(context, assessment, slots, slot, estimate);
             return TeamOutcome.Succeeded;
         }, cancel);
 
     /// <summary>Deletes a member's incomplete estimates, so that others no longer wait for them.</summary>
     public Task<TeamOutcome> Withdraw(
         Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Review, async work =>
+        authorizer.Write(user, teamId, TeamRight.Review, async context =>
         {
-            await work.Lock();
-            var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync();
+            await context.Lock();
+            var row = await context.QueryAssessment(assessment).SingleOrDefaultAsync();
             if (row is null)
             {
                 return TeamOutcome.NotFound;
             }
 
-            var stored = await StoredEstimates.Load(work.Db, assessment, CancellationToken.None);
-            var slots = (await LoadWithoutAttempts(work, row, CancellationToken.None)).Slots;
+            var stored = await StoredEstimates.Load(context.Db, assessment, CancellationToken.None);
+            var slots = (await LoadWithoutAttempts(context, row, CancellationToken.None)).Slots;
             if (stored.ListComplete(slots).Exists(judge => judge.Member == user))
             {
                 return TeamOutcome.EstimatesComplete;
             }
 
-            await work.Db.Estimates.Where(
+            await context.Db.Estimates.Where(
                 estimateRow => estimateRow.AssessmentId == assessment && estimateRow.MemberId == user)
                 .ExecuteDeleteAsync();
-            await DeletionLog.Add(work.Db, DeletionKind.Estimates, assessment, work.Now, item: user.ToString());
+            await DeletionLog.Add(context.Db, DeletionKind.Estimates, assessment, context.Now, item: user.ToString());
             return TeamOutcome.Succeeded;
         }, cancel);
 
@@ -95,43 +95,43 @@ public sealed class Estimates(TeamAuthorizer authorizer, GradedAttempts attempts
     public Task<IReadOnlyList<(Guid Assessment, string Title)>?> ListPending(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
         authorizer.Read<IReadOnlyList<(Guid Assessment, string Title)>>(
-            user, teamId, TeamRight.Review, async work => await LoadPending(work, cancel), cancel);
+            user, teamId, TeamRight.Review, async context => await LoadPending(context, cancel), cancel);
 
     /// <summary>Determines whether any candidate has finished, not counting colleagues.</summary>
-    internal static Task<bool> HasScores(TeamContext work, Guid assessment) =>
-        GradedAttempts.QueryFinishedIds(work.Db, assessment, work.Now)
-            .AnyAsync(session => !work.Db.Candidates.Any(row => row.SessionId == session && row.IsColleague));
+    internal static Task<bool> HasScores(TeamContext context, Guid assessment) =>
+        GradedAttempts.QueryFinishedIds(context.Db, assessment, context.Now)
+            .AnyAsync(session => !context.Db.Candidates.Any(row => row.SessionId == session && row.IsColleague));
 
     internal static string DescribeTiming(bool followsScores) =>
         followsScores ? "when there were scores to see" : "before any candidate had finished";
 
     private static async Task Replace(
-        TeamContext work, Guid assessment, ImmutableArray<SetSlot> slots, int slot, int estimate)
+        TeamContext context, Guid assessment, ImmutableArray<SetSlot> slots, int slot, int estimate)
     {
-        var own = work.Db.Estimates
-            .Where(row => row.AssessmentId == assessment && row.MemberId == work.User && row.Slot == slot);
+        var own = context.Db.Estimates
+            .Where(row => row.AssessmentId == assessment && row.MemberId == context.User && row.Slot == slot);
         if (await own.AnyAsync(row => row.Estimate == estimate))
         {
             return;
         }
 
-        var before = await StoredEstimates.Load(work.Db, assessment, CancellationToken.None);
+        var before = await StoredEstimates.Load(context.Db, assessment, CancellationToken.None);
         await own.ExecuteDeleteAsync();
-        work.Db.Estimates.Add(new EstimateRow
+        context.Db.Estimates.Add(new EstimateRow
         {
             AssessmentId = assessment,
-            MemberId = work.User,
+            MemberId = context.User,
             Slot = slot,
             Estimate = estimate,
-            FollowsScores = await HasScores(work, assessment),
+            FollowsScores = await HasScores(context, assessment),
         });
-        await work.Db.SaveChangesAsync();
+        await context.Db.SaveChangesAsync();
 
-        var after = await StoredEstimates.Load(work.Db, assessment, CancellationToken.None);
-        if (after.ListComplete(slots).Find(judge => judge.Member == work.User) is { } completed)
+        var after = await StoredEstimates.Load(context.Db, assessment, CancellationToken.None);
+        if (after.ListComplete(slots).Find(judge => judge.Member == context.User) is { } completed)
         {
-            await FinalResultPublisher.FlagGroups(work, assessment);
-            await work.WriteAuditEntry(TeamAction.Estimated, assessment, new AuditDetails
+            await FinalResultPublisher.FlagGroups(context, assessment);
+            await context.WriteAuditEntry(TeamAction.Estimated, assessment, new AuditDetails
             {
                 Detail = DescribeTiming(completed.FollowsScores),
                 Before = DescribePassingScore(before.ComputePassingScore(slots)),
@@ -165,26 +165,31 @@ public sealed class Estimates(TeamAuthorizer authorizer, GradedAttempts attempts
     }
 
     /// <summary>Loads the set and its corrections without any attempts.</summary>
-    private Task<StoredAttempts> LoadWithoutAttempts(TeamContext work, AssessmentRow row, CancellationToken cancel) =>
+    private Task<StoredAttempts> LoadWithoutAttempts(
+        TeamContext context, AssessmentRow row, CancellationToken cancel) =>
         attempts.LoadStored(
-            work.Db, row, GradedAttempts.QueryFinishedIds(work.Db, row.Id, work.Now), only: _ => false, cancel);
+            context.Db,
+            row,
+            GradedAttempts.QueryFinishedIds(context.Db, row.Id, context.Now),
+            only: _ => false,
+            cancel);
 
-    private async Task<List<(Guid, string)>> LoadPending(TeamContext work, CancellationToken cancel)
+    private async Task<List<(Guid, string)>> LoadPending(TeamContext context, CancellationToken cancel)
     {
-        var undecided = work.Db.Candidates.Where(
+        var undecided = context.Db.Candidates.Where(
             row => row.SessionId != null && row.Name != null && !row.IsColleague && row.Decision == Decision.Open);
-        var inProgress = await work.QueryAssessments()
-            .Where(row => row.PassingScore == null && work.Db.Estimates.Any(item => item.AssessmentId == row.Id))
-            .Where(row => row.Terms.ClosesAt > work.Now || undecided.Any(item => item.AssessmentId == row.Id))
+        var inProgress = await context.QueryAssessments()
+            .Where(row => row.PassingScore == null && context.Db.Estimates.Any(item => item.AssessmentId == row.Id))
+            .Where(row => row.Terms.ClosesAt > context.Now || undecided.Any(item => item.AssessmentId == row.Id))
             .OrderByDescending(row => row.Id)
             .Take(MaxPending)
             .ToListAsync(cancel);
         var pending = new List<(Guid, string)>();
         foreach (var row in inProgress)
         {
-            var estimates = await StoredEstimates.Load(work.Db, row.Id, cancel);
-            var complete = estimates.ListComplete((await LoadWithoutAttempts(work, row, cancel)).Slots);
-            var own = estimates.Judges.FirstOrDefault(judge => judge.Member == work.User);
+            var estimates = await StoredEstimates.Load(context.Db, row.Id, cancel);
+            var complete = estimates.ListComplete((await LoadWithoutAttempts(context, row, cancel)).Slots);
+            var own = estimates.Judges.FirstOrDefault(judge => judge.Member == context.User);
             var isNeeded = own is null ? complete.Count < CutScore.MinJudges : !complete.Contains(own);
             if (isNeeded)
             {
@@ -195,18 +200,19 @@ public sealed class Estimates(TeamAuthorizer authorizer, GradedAttempts attempts
         return pending;
     }
 
-    private async Task<EstimateOverview> BuildSheet(TeamContext work, StoredAttempts stored, CancellationToken cancel)
+    private async Task<EstimateOverview> BuildSheet(
+        TeamContext context, StoredAttempts stored, CancellationToken cancel)
     {
-        var estimates = await StoredEstimates.Load(work.Db, stored.Assessment.Id, cancel);
-        var memberEmails = await work.Db.Members.Where(member => member.TeamId == work.TeamId)
+        var estimates = await StoredEstimates.Load(context.Db, stored.Assessment.Id, cancel);
+        var memberEmails = await context.Db.Members.Where(member => member.TeamId == context.TeamId)
             .Join(
-                work.Db.Accounts,
+                context.Db.Accounts,
                 member => member.UserId,
                 account => account.Id,
                 (_, account) => new { account.Id, account.Email })
             .ToDictionaryAsync(member => member.Id, member => member.Email, cancel);
         var done = estimates.ListComplete(stored.Slots);
-        var own = estimates.Judges.FirstOrDefault(judge => judge.Member == work.User);
+        var own = estimates.Judges.FirstOrDefault(judge => judge.Member == context.User);
         var unfinishedCount = estimates.Judges.Except(done).Count(judge => memberEmails.ContainsKey(judge.Member));
         var canSeeOthers = own is not null && unfinishedCount == 0 && done.Count >= CutScore.MinJudges;
         var others = canSeeOthers ? done.FindAll(judge => judge != own) : [];
@@ -215,7 +221,7 @@ public sealed class Estimates(TeamAuthorizer authorizer, GradedAttempts attempts
         {
             slots.Add(new SlotEstimate(
                 slot,
-                await LoadQuestions(work.Db, stored, slot.Part, cancel),
+                await LoadQuestions(context.Db, stored, slot.Part, cancel),
                 FindEstimate(own, slot),
                 [.. others.Select(judge => judge.Estimates[slot.Number])]));
         }

@@ -15,18 +15,18 @@ public sealed class TypedPassingScores(TeamAuthorizer authorizer, GradedAttempts
     /// <summary>Sets or clears the passing score, which must be above 0 and at most the maximum.</summary>
     public Task<TeamOutcome> Save(
         Guid user, Guid teamId, Guid assessment, double? points, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
-            await work.Lock();
-            var query = work.QueryAssessment(assessment);
+            await context.Lock();
+            var query = context.QueryAssessment(assessment);
             var row = await query.SingleOrDefaultAsync();
             if (row is null)
             {
                 return TeamOutcome.NotFound;
             }
 
-            var finished = GradedAttempts.QueryFinishedIds(work.Db, assessment, work.Now);
-            var stored = await attempts.LoadStored(work.Db, row, finished, only: _ => false, CancellationToken.None);
+            var finished = GradedAttempts.QueryFinishedIds(context.Db, assessment, context.Now);
+            var stored = await attempts.LoadStored(context.Db, row, finished, only: _ => false, CancellationToken.None);
             var maxPoints = Math.Round(stored.Slots.Sum(slot => slot.Points), DecimalPlaces);
             var rounded = Round(points);
             var isValid = rounded is null || (rounded > 0 && rounded <= maxPoints);
@@ -42,10 +42,10 @@ public sealed class TypedPassingScores(TeamAuthorizer authorizer, GradedAttempts
 
             var unscaled = rounded / GetCountedShare(stored);
             await query.ExecuteUpdateAsync(rows => rows.SetProperty(item => item.PassingScore, unscaled));
-            await FinalResultPublisher.FlagGroups(work, assessment);
-            await work.WriteAuditEntry(TeamAction.SetPassingScore, assessment, new AuditDetails
+            await FinalResultPublisher.FlagGroups(context, assessment);
+            await context.WriteAuditEntry(TeamAction.SetPassingScore, assessment, new AuditDetails
             {
-                Detail = Estimates.DescribeTiming(await Estimates.HasScores(work, assessment)),
+                Detail = Estimates.DescribeTiming(await Estimates.HasScores(context, assessment)),
                 Before = Describe(FindTyped(stored), maxPoints),
                 After = Describe(rounded, maxPoints),
             });

@@ -14,12 +14,13 @@ namespace Interview.Data.Hiring.People;
 internal static class CandidateIdentity
 {
     /// <summary>Lists the IDs of the given record and of the same person's other records.</summary>
-    public static Task<List<Guid>> ListRecords(TeamContext work, Guid candidate) => ListRecords(work, [candidate]);
+    public static Task<List<Guid>> ListRecords(TeamContext context, Guid candidate) =>
+        ListRecords(context, [candidate]);
 
     /// <summary>Lists the IDs of the given records and of the same people's other records.</summary>
-    public static async Task<List<Guid>> ListRecords(TeamContext work, List<Guid> candidates)
+    public static async Task<List<Guid>> ListRecords(TeamContext context, List<Guid> candidates)
     {
-        var found = await Load(work, QueryNamed(work).Where(row => candidates.Contains(row.Id)));
+        var found = await Load(context, QueryNamed(context).Where(row => candidates.Contains(row.Id)));
         var previousCount = 0;
 
         // A merged record may have another address, which leads to more records.
@@ -28,11 +29,11 @@ internal static class CandidateIdentity
             previousCount = found.Count;
             var keys = found.Select(record => record.Key).OfType<string>().ToHashSet(StringComparer.Ordinal);
             var people = found.Select(record => record.PersonId).OfType<Guid>().ToList();
-            var linked = work.Db.CandidateLinks.Where(link => people.Contains(link.PersonId));
-            var merged = QueryNamed(work).Where(row => linked.Any(link => link.CandidateId == row.Id));
-            var foundByEmail = await LoadByEmail(work, found.Select(record => record.Email));
+            var linked = context.Db.CandidateLinks.Where(link => people.Contains(link.PersonId));
+            var merged = QueryNamed(context).Where(row => linked.Any(link => link.CandidateId == row.Id));
+            var foundByEmail = await LoadByEmail(context, found.Select(record => record.Email));
             foundByEmail.RemoveAll(record => !keys.Contains(record.Key!));
-            var foundByMerge = people.Count == 0 ? [] : await Load(work, merged);
+            var foundByMerge = people.Count == 0 ? [] : await Load(context, merged);
             found = [.. found.Union(foundByEmail).Union(foundByMerge)];
         }
 
@@ -40,22 +41,22 @@ internal static class CandidateIdentity
     }
 
     /// <summary>Lists the IDs of all records of the people who have an address, and the name if it's given.</summary>
-    public static async Task<List<Guid>> ListRecords(TeamContext work, string email, string? name = null)
+    public static async Task<List<Guid>> ListRecords(TeamContext context, string email, string? name = null)
     {
-        var records = await LoadByEmail(work, [email]);
+        var records = await LoadByEmail(context, [email]);
         records.RemoveAll(record => record.Email != CandidateAddresses.ToKey(email));
         if (name is not null)
         {
             records.RemoveAll(record => SimilarNames.Normalize(record.Name) != SimilarNames.Normalize(name));
         }
 
-        return await ListRecords(work, records.ConvertAll(record => record.Id));
+        return await ListRecords(context, records.ConvertAll(record => record.Id));
     }
 
     /// <summary>Lists the IDs of the sign-ups that claim an address, but haven't proven it.</summary>
-    public static async Task<List<Guid>> ListUnprovenRecords(TeamContext work, string email)
+    public static async Task<List<Guid>> ListUnprovenRecords(TeamContext context, string email)
     {
-        var rows = await CandidateAddresses.Query(work.QueryTeamCandidates(), [email]).ToListAsync();
+        var rows = await CandidateAddresses.Query(context.QueryTeamCandidates(), [email]).ToListAsync();
         return [.. rows.Where(row => row.HasUnprovenEmail && row.HasEmail(email)).Select(row => row.Id)];
     }
 
@@ -63,20 +64,20 @@ internal static class CandidateIdentity
     [SuppressMessage("Globalization", "CA1304", Justification = "The database runs ToLower.")]
     [SuppressMessage("Globalization", "CA1311", Justification = "The database runs ToLower.")]
     [SuppressMessage("Usage", "MA0011", Justification = "The database runs ToLower.")]
-    public static IQueryable<CandidateRow> QueryConnected(TeamContext work)
+    public static IQueryable<CandidateRow> QueryConnected(TeamContext context)
     {
-        var rows = work.QueryTeamCandidates();
+        var rows = context.QueryTeamCandidates();
         var repeated = rows.GroupBy(row => (row.Email ?? "").Trim().ToLower())
             .Where(same => same.Count() > 1)
             .Select(same => same.Key);
-        var merged = work.Db.CandidateLinks.Select(link => link.CandidateId);
+        var merged = context.Db.CandidateLinks.Select(link => link.CandidateId);
         return rows.Where(row => repeated.Contains((row.Email ?? "").Trim().ToLower()) || merged.Contains(row.Id));
     }
 
     /// <summary>Groups records by person.</summary>
-    public static async Task<List<List<Guid>>> ListPeople(TeamContext work, IQueryable<CandidateRow> rows)
+    public static async Task<List<List<Guid>>> ListPeople(TeamContext context, IQueryable<CandidateRow> rows)
     {
-        var records = await Load(work, rows.Where(row => row.Name != null && !row.IsColleague));
+        var records = await Load(context, rows.Where(row => row.Name != null && !row.IsColleague));
         var byEmail = records.Where(record => record.Email is not null)
             .GroupBy(record => record.Key!, StringComparer.Ordinal)
             .ToDictionary(group => group.Key, StringComparer.Ordinal);
@@ -115,8 +116,8 @@ internal static class CandidateIdentity
 
     /// <summary>Maps each record to the first of its person's records, which stands for the person.</summary>
     public static async Task<Dictionary<Guid, Guid>> MapToFirstRecords(
-        TeamContext work, IQueryable<CandidateRow> rows) =>
-        (await ListPeople(work, rows))
+        TeamContext context, IQueryable<CandidateRow> rows) =>
+        (await ListPeople(context, rows))
             .SelectMany(person => person, (person, record) => KeyValuePair.Create(record, person[0]))
             .ToDictionary();
 
@@ -134,11 +135,11 @@ internal static class CandidateIdentity
     }
 
     /// <summary>Keeps a person's other records together before the one that connects them is deleted.</summary>
-    public static async Task PreserveLinks(TeamContext work, Guid deleted)
+    public static async Task PreserveLinks(TeamContext context, Guid deleted)
     {
-        if (await work.Db.CandidateLinks.AnyAsync(link => link.CandidateId == deleted))
+        if (await context.Db.CandidateLinks.AnyAsync(link => link.CandidateId == deleted))
         {
-            await Link(work.Db, await ListRecords(work, deleted));
+            await Link(context.Db, await ListRecords(context, deleted));
         }
     }
 
@@ -153,17 +154,17 @@ internal static class CandidateIdentity
         }
     }
 
-    private static IQueryable<CandidateRow> QueryNamed(TeamContext work) =>
-        work.QueryTeamCandidates().Where(row => row.Name != null && !row.IsColleague);
+    private static IQueryable<CandidateRow> QueryNamed(TeamContext context) =>
+        context.QueryTeamCandidates().Where(row => row.Name != null && !row.IsColleague);
 
-    private static Task<List<Identity>> LoadByEmail(TeamContext work, IEnumerable<string?> emails) =>
-        Load(work, CandidateAddresses.Query(work.QueryTeamCandidates().ExceptUnproven(), emails));
+    private static Task<List<Identity>> LoadByEmail(TeamContext context, IEnumerable<string?> emails) =>
+        Load(context, CandidateAddresses.Query(context.QueryTeamCandidates().ExceptUnproven(), emails));
 
-    private static async Task<List<Identity>> Load(TeamContext work, IQueryable<CandidateRow> rows)
+    private static async Task<List<Identity>> Load(TeamContext context, IQueryable<CandidateRow> rows)
     {
         var found = await (
             from row in rows
-            from link in work.Db.CandidateLinks.Where(link => link.CandidateId == row.Id).DefaultIfEmpty()
+            from link in context.Db.CandidateLinks.Where(link => link.CandidateId == row.Id).DefaultIfEmpty()
             let email = row.IsFromOpenLink && !row.IsEmailProven ? null : row.Email
             select new { row.Id, row.Name, Email = email, row.HasSharedEmail, PersonId = (Guid?)link.PersonId })
             .ToListAsync();

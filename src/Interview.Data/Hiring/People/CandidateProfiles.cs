@@ -15,22 +15,22 @@ public sealed class CandidateProfiles(TeamAuthorizer authorizer, WrittenAnswers 
     /// <summary>Lists the people whom the member can see, newest first.</summary>
     public Task<IReadOnlyList<CandidateProfile>?> ListForTeam(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<CandidateProfile>>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyList<CandidateProfile>>(user, teamId, TeamRight.Read, async context =>
         {
-            var rows = work.QueryTeamCandidates();
-            var reader = await ProfileReader.Load(work, rows, written, cancel);
-            var profiles = (await CandidateIdentity.ListPeople(work, rows)).SelectMany(reader.ListProfiles);
+            var rows = context.QueryTeamCandidates();
+            var reader = await ProfileReader.Load(context, rows, written, cancel);
+            var profiles = (await CandidateIdentity.ListPeople(context, rows)).SelectMany(reader.ListProfiles);
             return [.. profiles.OrderByDescending(profile => profile.Records[0].Id)];
         }, cancel);
 
     /// <summary>Returns the person who has a record, or null if the member can't see that record.</summary>
     public Task<CandidateProfile?> Find(
         Guid user, Guid teamId, Guid candidate, CancellationToken cancel = default) =>
-        authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read(user, teamId, TeamRight.Read, async context =>
         {
-            var ids = await CandidateIdentity.ListRecords(work, candidate);
-            var rows = work.QueryTeamCandidates().Where(row => ids.Contains(row.Id));
-            var reader = await ProfileReader.Load(work, rows, written, cancel);
+            var ids = await CandidateIdentity.ListRecords(context, candidate);
+            var rows = context.QueryTeamCandidates().Where(row => ids.Contains(row.Id));
+            var reader = await ProfileReader.Load(context, rows, written, cancel);
             return reader.ListProfiles(ids).Find(profile => profile.Records.Any(record => record.Id == candidate));
         }, cancel);
 
@@ -38,17 +38,17 @@ public sealed class CandidateProfiles(TeamAuthorizer authorizer, WrittenAnswers 
     /// <param name="search">A name or an email address.</param>
     public Task<IReadOnlyList<CandidateProfile>?> ListSimilar(
         Guid user, Guid teamId, string search, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<CandidateProfile>>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyList<CandidateProfile>>(user, teamId, TeamRight.Read, async context =>
         {
             var matches = search.Contains('@', StringComparison.Ordinal)
-                ? await ListRecordsWithAddress(work, search)
-                : await ListSimilarRecords(work, search, cancel);
-            var ids = await CandidateIdentity.ListRecords(work, matches);
-            var rows = work.QueryTeamCandidates().Where(row => ids.Contains(row.Id));
-            var reader = await ProfileReader.Load(work, rows, written, cancel);
+                ? await ListRecordsWithAddress(context, search)
+                : await ListSimilarRecords(context, search, cancel);
+            var ids = await CandidateIdentity.ListRecords(context, matches);
+            var rows = context.QueryTeamCandidates().Where(row => ids.Contains(row.Id));
+            var reader = await ProfileReader.Load(context, rows, written, cancel);
 
             // A hidden name must not be found by guessing it.
-            var profiles = (await CandidateIdentity.ListPeople(work, rows)).SelectMany(reader.ListProfiles)
+            var profiles = (await CandidateIdentity.ListPeople(context, rows)).SelectMany(reader.ListProfiles)
                 .Where(profile => profile.Main.Name is not null);
             return [.. profiles.OrderByDescending(profile => profile.Records[0].Id)];
         }, cancel);
@@ -56,10 +56,10 @@ public sealed class CandidateProfiles(TeamAuthorizer authorizer, WrittenAnswers 
     /// <summary>Lists those whose address has only other names, in the team or earlier in the list.</summary>
     public Task<IReadOnlyList<NameConflict>?> ListNameConflicts(
         Guid user, Guid teamId, IReadOnlyList<NewCandidate> people, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<NameConflict>>(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Read<IReadOnlyList<NameConflict>>(user, teamId, TeamRight.Curate, async context =>
         {
             var emails = people.Select(person => person.Email);
-            var known = await CandidateAddresses.Query(work.QueryTeamCandidates().ExceptUnproven(), emails)
+            var known = await CandidateAddresses.Query(context.QueryTeamCandidates().ExceptUnproven(), emails)
                 .OrderBy(row => row.HasSharedEmail).ThenBy(row => row.Id)
                 .Select(row => new NewCandidate(row.Name!, row.Email!, 0))
                 .ToListAsync(cancel);
@@ -69,10 +69,10 @@ public sealed class CandidateProfiles(TeamAuthorizer authorizer, WrittenAnswers 
     /// <summary>Corrects a record's address, also in the records with the same name and address.</summary>
     public Task<TeamOutcome> CorrectEmail(
         Guid user, Guid teamId, Guid candidate, string email, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
-            await work.Lock();
-            if (!await HasName(work, candidate))
+            await context.Lock();
+            if (!await HasName(context, candidate))
             {
                 return TeamOutcome.NotFound;
             }
@@ -83,24 +83,24 @@ public sealed class CandidateProfiles(TeamAuthorizer authorizer, WrittenAnswers 
             }
 
             // Splitting a person would show an interviewer the decisions in the other records.
-            if ((await LiveInterviewPanels.ListUnscoredCandidates(work, CancellationToken.None)).Contains(candidate))
+            if ((await LiveInterviewPanels.ListUnscoredCandidates(context, CancellationToken.None)).Contains(candidate))
             {
                 return TeamOutcome.ScorecardRequired;
             }
 
-            var withAddress = await CandidateIdentity.ListRecords(work, email);
-            var affected = await CandidateIdentity.ListRecords(work, [candidate, .. withAddress]);
-            await DecisionEvents.PublishChanges(work, affected, () =>
-                CorrectedAddresses.Apply(work, affected, () => SetEmail(work, candidate, email.Trim())));
+            var withAddress = await CandidateIdentity.ListRecords(context, email);
+            var affected = await CandidateIdentity.ListRecords(context, [candidate, .. withAddress]);
+            await DecisionEvents.PublishChanges(context, affected, () =>
+                CorrectedAddresses.Apply(context, affected, () => SetEmail(context, candidate, email.Trim())));
             return TeamOutcome.Succeeded;
         }, cancel);
 
     /// <summary>Corrects a person's name in all of their records.</summary>
     public Task<TeamOutcome> Rename(
         Guid user, Guid teamId, Guid candidate, string name, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
-            if (!await HasName(work, candidate))
+            if (!await HasName(context, candidate))
             {
                 return TeamOutcome.NotFound;
             }
@@ -110,89 +110,89 @@ public sealed class CandidateProfiles(TeamAuthorizer authorizer, WrittenAnswers 
                 return TeamOutcome.InvalidCandidateName;
             }
 
-            var ids = await CandidateIdentity.ListRecords(work, candidate);
-            await SetName(work, ids, name.Trim(), loggedByCaller: candidate);
-            await work.WriteAuditEntry(TeamAction.RenamedCandidate, candidate);
+            var ids = await CandidateIdentity.ListRecords(context, candidate);
+            await SetName(context, ids, name.Trim(), loggedByCaller: candidate);
+            await context.WriteAuditEntry(TeamAction.RenamedCandidate, candidate);
             return TeamOutcome.Succeeded;
         }, cancel);
 
     /// <summary>Merges two people under the first one's name. Each record keeps its ID and its address.</summary>
     public Task<TeamOutcome> Merge(
         Guid user, Guid teamId, Guid candidate, Guid duplicate, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
-            await work.Lock();
-            if (!await HasName(work, candidate) || !await HasName(work, duplicate))
+            await context.Lock();
+            if (!await HasName(context, candidate) || !await HasName(context, duplicate))
             {
                 return TeamOutcome.NotFound;
             }
 
-            if ((await CandidateIdentity.ListRecords(work, candidate)).Contains(duplicate))
+            if ((await CandidateIdentity.ListRecords(context, candidate)).Contains(duplicate))
             {
                 return TeamOutcome.Succeeded;
             }
 
-            var ids = await CandidateIdentity.ListRecords(work, [candidate, duplicate]);
+            var ids = await CandidateIdentity.ListRecords(context, [candidate, duplicate]);
 
             // An interviewer can't change whose decisions are hidden from them.
-            if ((await LiveInterviewPanels.ListUnscoredCandidates(work, CancellationToken.None)).Overlaps(ids))
+            if ((await LiveInterviewPanels.ListUnscoredCandidates(context, CancellationToken.None)).Overlaps(ids))
             {
                 return TeamOutcome.ScorecardRequired;
             }
 
-            var name = await work.QueryCandidate(candidate).Select(row => row.Name!).SingleAsync();
-            await DecisionEvents.PublishChanges(work, ids, () => CandidateIdentity.Link(work.Db, ids));
-            await SignUpProofs.ProveByMerge(work, ids);
-            await SetName(work, ids, name, loggedByCaller: duplicate);
-            await work.WriteAuditEntry(TeamAction.MergedCandidates, duplicate);
+            var name = await context.QueryCandidate(candidate).Select(row => row.Name!).SingleAsync();
+            await DecisionEvents.PublishChanges(context, ids, () => CandidateIdentity.Link(context.Db, ids));
+            await SignUpProofs.ProveByMerge(context, ids);
+            await SetName(context, ids, name, loggedByCaller: duplicate);
+            await context.WriteAuditEntry(TeamAction.MergedCandidates, duplicate);
             return TeamOutcome.Succeeded;
         }, cancel);
 
-    private static async Task<List<Guid>> ListRecordsWithAddress(TeamContext work, string email) =>
+    private static async Task<List<Guid>> ListRecordsWithAddress(TeamContext context, string email) =>
     [
-        .. await CandidateIdentity.ListRecords(work, email),
-        .. await CandidateIdentity.ListUnprovenRecords(work, email),
+        .. await CandidateIdentity.ListRecords(context, email),
+        .. await CandidateIdentity.ListUnprovenRecords(context, email),
     ];
 
-    private static async Task<List<Guid>> ListSimilarRecords(TeamContext work, string name, CancellationToken cancel)
+    private static async Task<List<Guid>> ListSimilarRecords(TeamContext context, string name, CancellationToken cancel)
     {
         var similar = new SimilarNames(name);
-        var rows = await work.QueryTeamCandidates().Where(row => row.Name != null && !row.IsColleague)
+        var rows = await context.QueryTeamCandidates().Where(row => row.Name != null && !row.IsColleague)
             .OrderByDescending(row => row.Id)
             .Select(row => new { row.Id, row.Name })
             .ToListAsync(cancel);
         return [.. rows.Where(row => similar.Matches(row.Name!)).Take(MaxSimilarRecords).Select(row => row.Id)];
     }
 
-    private static async Task SetEmail(TeamContext work, Guid candidate, string email)
+    private static async Task SetEmail(TeamContext context, Guid candidate, string email)
     {
-        var ids = await CandidateIdentity.ListRecords(work, candidate);
-        var records = await work.Db.Candidates.Where(row => ids.Contains(row.Id)).ToListAsync();
+        var ids = await CandidateIdentity.ListRecords(context, candidate);
+        var records = await context.Db.Candidates.Where(row => ids.Contains(row.Id)).ToListAsync();
         var chosen = records.Single(row => row.Id == candidate);
         var key = CandidateAddresses.ToPersonKey(chosen.Name!, chosen.Email!);
-        var corrected = await CandidateAddresses.MarkShared(work.Db, [chosen with { Email = email }]);
+        var corrected = await CandidateAddresses.MarkShared(context.Db, [chosen with { Email = email }]);
         records.RemoveAll(row => row.Email == email || CandidateAddresses.ToPersonKey(row.Name!, row.Email!) != key);
         foreach (var record in records)
         {
-            await InvitationStore.SetEmail(work.QueryCandidate(record.Id), email, corrected[0].HasSharedEmail);
-            await work.WriteAuditEntry(TeamAction.CorrectedEmail, record.Id);
+            await InvitationStore.SetEmail(context.QueryCandidate(record.Id), email, corrected[0].HasSharedEmail);
+            await context.WriteAuditEntry(TeamAction.CorrectedEmail, record.Id);
         }
     }
 
-    private static Task<bool> HasName(TeamContext work, Guid candidate) =>
-        work.QueryCandidate(candidate).AnyAsync(row => row.Name != null && !row.IsColleague);
+    private static Task<bool> HasName(TeamContext context, Guid candidate) =>
+        context.QueryCandidate(candidate).AnyAsync(row => row.Name != null && !row.IsColleague);
 
     /// <summary>Renames records and logs each one, because audit entries invalidate a test's cached results.</summary>
-    private static async Task SetName(TeamContext work, List<Guid> ids, string name, Guid loggedByCaller)
+    private static async Task SetName(TeamContext context, List<Guid> ids, string name, Guid loggedByCaller)
     {
-        var records = work.Db.Candidates.Where(row => ids.Contains(row.Id));
+        var records = context.Db.Candidates.Where(row => ids.Contains(row.Id));
         var renamed = await records.Where(row => row.Name != null && row.Name != name && row.Id != loggedByCaller)
             .Select(row => row.Id)
             .ToListAsync();
         await InvitationStore.SetName(records, name);
         foreach (var record in renamed)
         {
-            await work.WriteAuditEntry(TeamAction.RenamedCandidate, record);
+            await context.WriteAuditEntry(TeamAction.RenamedCandidate, record);
         }
     }
 }

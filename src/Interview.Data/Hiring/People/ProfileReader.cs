@@ -11,21 +11,21 @@ namespace Interview.Data.Hiring.People;
 /// <param name="ungraded">The records whose tests the member still has to grade.</param>
 /// <param name="unscored">The records of the people whom the member still has to score.</param>
 internal sealed class ProfileReader(
-    TeamContext work, Dictionary<Guid, ProfileReader.Row> rows, HashSet<Guid> ungraded, HashSet<Guid> unscored)
+    TeamContext context, Dictionary<Guid, ProfileReader.Row> rows, HashSet<Guid> ungraded, HashSet<Guid> unscored)
 {
-    private bool CanCurate => work.Role.Allows(TeamRight.Curate);
+    private bool CanCurate => context.Role.Allows(TeamRight.Curate);
 
     public static async Task<ProfileReader> Load(
-        TeamContext work, IQueryable<CandidateRow> candidates, WrittenAnswers written, CancellationToken cancel)
+        TeamContext context, IQueryable<CandidateRow> candidates, WrittenAnswers written, CancellationToken cancel)
     {
-        var interviewRows = await work.QueryInterviews()
+        var interviewRows = await context.QueryInterviews()
             .Where(interview => candidates.Any(row => row.Id == interview.CandidateId))
             .Select(interview => new { interview.CandidateId, IsCanceled = interview.CanceledAt != null })
             .ToListAsync(cancel);
         var interviews = interviewRows.ToLookup(interview => interview.CandidateId);
-        var rows = await Query(work, candidates.Where(row => !row.IsColleague)).ToListAsync(cancel);
+        var rows = await Query(context, candidates.Where(row => !row.IsColleague)).ToListAsync(cancel);
         return new ProfileReader(
-            work,
+            context,
             rows.ToDictionary(row => row.Record.Id, row => row with
             {
                 Record = row.Record with
@@ -34,8 +34,8 @@ internal sealed class ProfileReader(
                 },
                 HasInterviews = interviews.Contains(row.Record.Id),
             }),
-            await written.ListBlindCandidates(work, candidates, cancel),
-            await LiveInterviewPanels.ListUnscoredCandidates(work, cancel));
+            await written.ListBlindCandidates(context, candidates, cancel),
+            await LiveInterviewPanels.ListUnscoredCandidates(context, cancel));
     }
 
     /// <summary>Lists a person's profile, plus an anonymous one for each test that the member grades blind.</summary>
@@ -56,31 +56,31 @@ internal sealed class ProfileReader(
         return profiles;
     }
 
-    private static IQueryable<Row> Query(TeamContext work, IQueryable<CandidateRow> candidates) =>
-        from invitation in InvitationRecord.Query(work.Db, candidates, work.Now)
-        join assessment in work.Db.Assessments on invitation.Row.AssessmentId equals assessment.Id
+    private static IQueryable<Row> Query(TeamContext context, IQueryable<CandidateRow> candidates) =>
+        from invitation in InvitationRecord.Query(context.Db, candidates, context.Now)
+        join assessment in context.Db.Assessments on invitation.Row.AssessmentId equals assessment.Id
         select new Row(new CandidateRecord(
             invitation.Row.Id, assessment.Id, invitation.Row.Number, invitation.Row.Name, assessment.Terms.KeepUntil)
         {
             Email = invitation.Row.Email == "" ? null : invitation.Row.Email,
             TestTitle = assessment.IsInterviewOnly ? null : assessment.Terms.Title,
             Status = invitation.Status,
-            HasResult = invitation.Session!.FinishedAt != null || invitation.Session.Deadline <= work.Now,
+            HasResult = invitation.Session!.FinishedAt != null || invitation.Session.Deadline <= context.Now,
             HasUnprovenEmail = invitation.Row.IsFromOpenLink && !invitation.Row.IsEmailProven,
             Decision = assessment.IsInterviewOnly ? Decision.Open : invitation.Row.Decision,
-            HasDecisions = work.Db.Decisions.Any(decision => decision.CandidateId == invitation.Row.Id),
+            HasDecisions = context.Db.Decisions.Any(decision => decision.CandidateId == invitation.Row.Id),
         });
 
     // Only members who can invite see candidates who have no result or interview yet.
     private bool IsVisible(Row row) =>
-        CanCurate || row.HasInterviews || (row.Record.HasResult && work.CanSee(row.Record.Assessment));
+        CanCurate || row.HasInterviews || (row.Record.HasResult && context.CanSee(row.Record.Assessment));
 
     private bool IsAnonymous(Guid record) => !CanCurate && ungraded.Contains(record);
 
     private CandidateRecord ToRecord(Row row)
     {
         var record = row.Record;
-        var canSeeTest = work.CanSee(record.Assessment);
+        var canSeeTest = context.CanSee(record.Assessment);
         if (!canSeeTest)
         {
             record = record with { TestTitle = null, Status = default, HasResult = false, Email = null };

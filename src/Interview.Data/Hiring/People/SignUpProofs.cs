@@ -30,24 +30,24 @@ internal static class SignUpProofs
             return;
         }
 
-        var work = new TeamContext(db, row.Id, team, TeamRole.Viewer, started.Now);
+        var context = new TeamContext(db, row.Id, team, TeamRole.Viewer, started.Now);
         var isShared = (await CandidateAddresses.MarkShared(db, [row]))[0].HasSharedEmail;
-        var withAddress = await CandidateIdentity.ListRecords(work, row.Email!);
-        var affected = await CandidateIdentity.ListRecords(work, [row.Id, .. withAddress]);
+        var withAddress = await CandidateIdentity.ListRecords(context, row.Email!);
+        var affected = await CandidateIdentity.ListRecords(context, [row.Id, .. withAddress]);
         await DecisionEvents.PublishChanges(
-            work, affected, () => InvitationStore.SetEmailProven(work.QueryCandidate(row.Id), isShared));
+            context, affected, () => InvitationStore.SetEmailProven(context.QueryCandidate(row.Id), isShared));
     }
 
     /// <summary>Proves the address of each sign-up that a member merged with that address's owner.</summary>
     /// <param name="records">All records of the merged person.</param>
-    public static async Task ProveByMerge(TeamContext work, List<Guid> records)
+    public static async Task ProveByMerge(TeamContext context, List<Guid> records)
     {
-        var rows = await work.Db.Candidates.Where(row => records.Contains(row.Id)).ToListAsync();
+        var rows = await context.Db.Candidates.Where(row => records.Contains(row.Id)).ToListAsync();
         foreach (var signUp in rows.Where(row => row.HasUnprovenEmail))
         {
             if (rows.Find(row => !row.HasUnprovenEmail && row.HasEmail(signUp.Email)) is { } owner)
             {
-                await InvitationStore.SetEmailProven(work.QueryCandidate(signUp.Id), owner.HasSharedEmail);
+                await InvitationStore.SetEmailProven(context.QueryCandidate(signUp.Id), owner.HasSharedEmail);
             }
         }
     }

@@ -15,9 +15,9 @@ public sealed record CandidateFileInterview(
 {
     /// <summary>Loads a record's interviews. In a candidate's own download, each waits for its own decision.</summary>
     internal static async Task<List<CandidateFileInterview>> Load(
-        TeamContext work, CandidateRow record, CandidateFileView view, CancellationToken cancel)
+        TeamContext context, CandidateRow record, CandidateFileView view, CancellationToken cancel)
     {
-        var query = work.Db.LiveInterviews.Where(row => row.CandidateId == record.Id);
+        var query = context.Db.LiveInterviews.Where(row => row.CandidateId == record.Id);
         if (view.IsSelfService)
         {
             query = query.Where(row => row.DecisionSentAt != null)
@@ -25,12 +25,12 @@ public sealed record CandidateFileInterview(
         }
 
         var rows = await query.ToDictionaryAsync(row => row.Id, cancel);
-        var interviews = await new LiveInterviewReader(work, ungraded: [], unscored: []).Load(query, cancel);
+        var interviews = await new LiveInterviewReader(context, ungraded: [], unscored: []).Load(query, cancel);
         var entries = new List<CandidateFileInterview>();
         foreach (var interview in interviews.Where(interview => rows.ContainsKey(interview.Id)))
         {
             var row = rows[interview.Id];
-            var history = await InterviewDecisions.LoadHistory(work.Db, row.Id, cancel);
+            var history = await InterviewDecisions.LoadHistory(context.Db, row.Id, cancel);
             history.Reverse();
             var entry = new CandidateFileInterview(
                 interview, [.. history], row.DecisionSentAt is { } sentAt ? (sentAt, row.DecisionMessage) : null);

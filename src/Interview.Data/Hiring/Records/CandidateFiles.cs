@@ -24,16 +24,16 @@ public sealed class CandidateFiles(
     /// </summary>
     public Task<CandidateFile?> Export(
         Guid user, Guid teamId, Guid candidate, FileCopy copy, CancellationToken cancel = default) =>
-        authorizer.Read(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Read(user, teamId, TeamRight.Curate, async context =>
         {
-            var records = await CandidateIdentity.ListRecords(work, candidate);
-            var personRows = work.QueryTeamCandidates().Where(row => records.Contains(row.Id) && !row.IsColleague);
+            var records = await CandidateIdentity.ListRecords(context, candidate);
+            var personRows = context.QueryTeamCandidates().Where(row => records.Contains(row.Id) && !row.IsColleague);
 
             // The requested record sorts first, and becomes the main file.
             var rows = await personRows.OrderBy(row => row.Id != candidate).ThenBy(row => row.Id).ToListAsync(cancel);
             if (rows.Count == 0
-                || (await written.ListBlindCandidates(work, personRows, cancel)).Count > 0
-                || (await LiveInterviewPanels.ListUnscoredCandidates(work, cancel)).Contains(candidate))
+                || (await written.ListBlindCandidates(context, personRows, cancel)).Count > 0
+                || (await LiveInterviewPanels.ListUnscoredCandidates(context, cancel)).Contains(candidate))
             {
                 return null;
             }
@@ -44,11 +44,11 @@ public sealed class CandidateFiles(
                 return null;
             }
 
-            var view = copy == FileCopy.Team ? CreateTeamView() : await LoadCandidateView(work, cancel);
+            var view = copy == FileCopy.Team ? CreateTeamView() : await LoadCandidateView(context, cancel);
             var files = new List<CandidateFile>();
             foreach (var row in rows)
             {
-                files.Add(await Load(work, row, _ => view, cancel));
+                files.Add(await Load(context, row, _ => view, cancel));
             }
 
             return files[0] with { OtherRecords = [.. files.Skip(1)] };
@@ -101,10 +101,10 @@ public sealed class CandidateFiles(
     private static CandidateFileView CreateTeamView() =>
         new(NamesMembers: true, new HashSet<string>(StringComparer.Ordinal)) { HasReserved = true };
 
-    private static async Task<CandidateFileView> LoadCandidateView(TeamContext work, CancellationToken cancel) =>
+    private static async Task<CandidateFileView> LoadCandidateView(TeamContext context, CancellationToken cancel) =>
         new(
             NamesMembers: false,
-            await AssessmentResults.ListQuestionsInUse(work.Db, work.TeamId, work.Now, cancel));
+            await AssessmentResults.ListQuestionsInUse(context.Db, context.TeamId, context.Now, cancel));
 
     private static async Task<CandidateFile> WithEvaluations(
         CandidateFile file, InterviewDb db, CandidateRow row, CandidateFileView view, CancellationToken cancel)
@@ -138,11 +138,11 @@ public sealed class CandidateFiles(
 
     private Task<TeamOutcome> LogDownload(
         Guid user, Guid teamId, List<Guid> records, FileCopy copy, CancellationToken cancel) =>
-        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
             foreach (var record in records)
             {
-                await work.WriteAuditEntry(TeamAction.DownloadedFile, record, $"{copy}");
+                await context.WriteAuditEntry(TeamAction.DownloadedFile, record, $"{copy}");
             }
 
             return TeamOutcome.Succeeded;
@@ -152,32 +152,35 @@ public sealed class CandidateFiles(
     {
         var assessment =
             await db.Assessments.SingleAsync(assessmentRow => assessmentRow.Id == row.AssessmentId, cancel);
-        var work = new TeamContext(db, row.Id, assessment.TeamId, TeamRole.Viewer, time.GetNow());
-        var view = await LoadCandidateView(work, cancel);
+        var context = new TeamContext(db, row.Id, assessment.TeamId, TeamRole.Viewer, time.GetNow());
+        var view = await LoadCandidateView(context, cancel);
 
         // Hide the score while typed text still counts, or a candidate could try answers until one is right.
         await heartbeat.ConfirmDeadline(row.SessionId, cancel);
         var session = await db.Sessions.SingleOrDefaultAsync(sessionRow => sessionRow.Id == row.SessionId, cancel);
-        var showsScore = assessment.Terms.Shows != CandidateView.Nothing && session?.AcceptsText(work.Now) == false;
+        var showsScore = assessment.Terms.Shows != CandidateView.Nothing && session?.AcceptsText(context.Now) == false;
         var interview = row.Decision == Decision.Open
             ? await DemographicSurveys.FindDecidedInterview(db, row.Id)
             : null;
         return await Load(
-            work, row, isFinal => view.ToSelfService(row, interview, assessment.Terms, showsScore && isFinal), cancel);
+            context,
+            row,
+            isFinal => view.ToSelfService(row, interview, assessment.Terms, showsScore && isFinal),
+            cancel);
     }
 
     /// <summary>Loads a file. What the viewer sees may depend on whether the result is final.</summary>
     private async Task<CandidateFile> Load(
-        TeamContext work, CandidateRow row, Func<bool, CandidateFileView> viewOf, CancellationToken cancel)
+        TeamContext context, CandidateRow row, Func<bool, CandidateFileView> viewOf, CancellationToken cancel)
     {
-        var db = work.Db;
+        var db = context.Db;
         var assessment = await db.Assessments.SingleAsync(other => other.Id == row.AssessmentId, cancel);
         var team =
-            await db.Teams.SingleAsync(teamRow => teamRow.Id == work.TeamId, cancel);
+            await db.Teams.SingleAsync(teamRow => teamRow.Id == context.TeamId, cancel);
         var session = await db.Sessions.SingleOrDefaultAsync(sessionRow => sessionRow.Id == row.SessionId, cancel);
         var attempt = session is null
             ? null
-            : (await attempts.Load(db, assessment, session.Id, work.Now, cancel)).SingleOrDefault();
+            : (await attempts.Load(db, assessment, session.Id, context.Now, cancel)).SingleOrDefault();
         var saveTimes = (await db.Attempts
             .Where(attemptRow => attemptRow.SessionId != null && attemptRow.SessionId == row.SessionId)
             .Select(attemptRow => new { attemptRow.Index, attemptRow.At }).ToListAsync(cancel))
@@ -187,7 +190,7 @@ public sealed class CandidateFiles(
             .Select(evidenceRow => new Evidence(evidenceRow.At, evidenceRow.Kind, evidenceRow.Size))
             .ToListAsync(cancel);
         var view = viewOf(attempt?.IsFinal == true);
-        var endedAt = session?.EndedAt(work.Now);
+        var endedAt = session?.EndedAt(context.Now);
         var file = new CandidateFile(
             team.Name, assessment.Terms, row.Number, row.Name, row.Email, row.ExternalId, row.ExtraMinutes)
         {
@@ -197,11 +200,11 @@ public sealed class CandidateFiles(
             Answers = [.. (attempt?.Items ?? []).Select(item => view.ToFiledAnswer(item, saveTimes[item.Index].Max()))],
             Evidence = [.. evidence],
             IsInterviewOnly = assessment.IsInterviewOnly,
-            LiveInterviews = await CandidateFileInterview.Load(work, row, view, cancel),
+            LiveInterviews = await CandidateFileInterview.Load(context, row, view, cancel),
             FrozenInterviews = (await LoadFrozenInterviews(db, row, cancel)).ConvertAll(CandidateFileWork.Of),
             Boards = await LoadBoards(db, row, cancel),
             DeletionAskedAt = row.DeletionAskedAt,
-            Recipients = await FileRecipients.Load(work, row, endedAt, view.NamesMembers, cancel),
+            Recipients = await FileRecipients.Load(context, row, endedAt, view.NamesMembers, cancel),
         };
         return await WithEvaluations(file, db, row, view, cancel);
     }

@@ -22,8 +22,8 @@ public sealed class DeletionWarnings(
     /// <summary>Lists the assessments whose candidate data will be deleted soon, earliest first.</summary>
     public Task<IReadOnlyList<DeletionWarning>?> ListForTeam(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<DeletionWarning>>(user, teamId, TeamRight.Curate, async work =>
-            await QueryDueSoon(work.Db, work.QueryAllAssessments(), work.Now).ToListAsync(cancel), cancel);
+        authorizer.Read<IReadOnlyList<DeletionWarning>>(user, teamId, TeamRight.Curate, async context =>
+            await QueryDueSoon(context.Db, context.QueryAllAssessments(), context.Now).ToListAsync(cancel), cancel);
 
     /// <summary>Emails a warning to each affected team's owners, once per deletion date.</summary>
     /// <param name="write">Builds the email for a warning and a recipient address.</param>

@@ -67,21 +67,21 @@ public sealed class DemographicSurveys(
     /// </summary>
     public Task<IReadOnlyList<GroupTable>?> GetRates(
         Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<GroupTable>?>(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Read<IReadOnlyList<GroupTable>?>(user, teamId, TeamRight.Curate, async context =>
         {
-            if (await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel) is not { } found)
+            if (await context.QueryAssessment(assessment).SingleOrDefaultAsync(cancel) is not { } found)
             {
                 return null;
             }
 
-            var counts = await work.Db.GroupCounts.Where(row => row.AssessmentId == assessment).ToListAsync(cancel);
-            if (counts.Count == 0 || work.Now < found.Terms.ClosesAt)
+            var counts = await context.Db.GroupCounts.Where(row => row.AssessmentId == assessment).ToListAsync(cancel);
+            if (counts.Count == 0 || context.Now < found.Terms.ClosesAt)
             {
                 return [];
             }
 
-            var decided = QueryDecidedInterviews(work.Db);
-            var decisions = await work.Db.Candidates
+            var decided = QueryDecidedInterviews(context.Db);
+            var decisions = await context.Db.Candidates
                 .Where(row => row.AssessmentId == assessment && !row.IsColleague)
                 .Select(row => row.Decision != Decision.Open
                     ? row.Decision

@@ -23,12 +23,12 @@ public sealed record FileRecipients(int Members, ImmutableArray<string> Systems,
     /// Loads the recipients from the audit log. Results include a candidate once their attempt has ended.
     /// </summary>
     internal static async Task<FileRecipients> Load(
-        TeamContext work, CandidateRow row, DateTimeOffset? endedAt, bool namesMembers, CancellationToken cancel)
+        TeamContext context, CandidateRow row, DateTimeOffset? endedAt, bool namesMembers, CancellationToken cancel)
     {
-        var db = work.Db;
-        var team = work.TeamId;
+        var db = context.Db;
+        var team = context.TeamId;
         var members = await db.Members.Where(memberRow => memberRow.TeamId == team).ToListAsync(cancel);
-        var entries = await LoadActions(work, row, namesMembers, cancel);
+        var entries = await LoadActions(context, row, namesMembers, cancel);
         var firstInterviewAt = await db.LiveInterviews
             .Where(live => live.CandidateId == row.Id && live.FrozenReport == null)
             .MinAsync(live => (DateTimeOffset?)live.CreatedAt, cancel);
@@ -38,7 +38,7 @@ public sealed record FileRecipients(int Members, ImmutableArray<string> Systems,
             .ToListAsync(cancel);
         return new FileRecipients(
             members.Count(CanRead),
-            await ListSystems(work, row, cancel),
+            await ListSystems(context, row, cancel),
             [.. entries.Where(Includes)]);
 
         bool CanRead(MemberRow member) => interviewers.Contains(member.UserId)
@@ -64,25 +64,25 @@ public sealed record FileRecipients(int Members, ImmutableArray<string> Systems,
     }
 
     private static async Task<ImmutableArray<string>> ListSystems(
-        TeamContext work, CandidateRow row, CancellationToken cancel)
+        TeamContext context, CandidateRow row, CancellationToken cancel)
     {
-        var keys = await work.Db.ApiKeys
-            .Where(key => key.TeamId == work.TeamId && key.Scopes != ApiScopes.ReadSets)
+        var keys = await context.Db.ApiKeys
+            .Where(key => key.TeamId == context.TeamId && key.Scopes != ApiScopes.ReadSets)
             .OrderBy(key => key.Id).Select(key => key.Name).ToListAsync(cancel);
 
         // An interview without a test causes no webhook.
-        var webhooks = await work.Db.Webhooks
-            .Where(webhook => webhook.TeamId == work.TeamId && webhook.Tracker == null)
-            .Where(_ => work.Db.Assessments.Any(test => test.Id == row.AssessmentId && !test.IsInterviewOnly))
+        var webhooks = await context.Db.Webhooks
+            .Where(webhook => webhook.TeamId == context.TeamId && webhook.Tracker == null)
+            .Where(_ => context.Db.Assessments.Any(test => test.Id == row.AssessmentId && !test.IsInterviewOnly))
             .OrderBy(webhook => webhook.Id).Select(webhook => webhook.Address).ToListAsync(cancel);
         return [.. keys.Concat(webhooks.Select(address => new Uri(address).Host)).Distinct(StringComparer.Ordinal)];
     }
 
     private static Task<List<AuditEntry>> LoadActions(
-        TeamContext work, CandidateRow row, bool namesMembers, CancellationToken cancel)
+        TeamContext context, CandidateRow row, bool namesMembers, CancellationToken cancel)
     {
-        var db = work.Db;
-        var team = work.TeamId;
+        var db = context.Db;
+        var team = context.TeamId;
         return db.AuditEntries
             .Where(entryRow => entryRow.TeamId == team && DisclosureActions.Contains(entryRow.Action))
             .Where(entry => entry.Subject == row.Id || entry.Subject == row.AssessmentId || entry.Subject == team

@@ -11,17 +11,17 @@ public sealed class PointTables(TeamAuthorizer authorizer, CohortCache cohorts)
     /// <summary>Returns per-question points for all finished candidates, ordered by number and without names.</summary>
     public Task<PointTable?> GetForAssessment(
         Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
-        authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read(user, teamId, TeamRight.Read, async context =>
         {
-            if (await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel) is not { } row)
+            if (await context.QueryAssessment(assessment).SingleOrDefaultAsync(cancel) is not { } row)
             {
                 return null;
             }
 
-            var board = await Scoreboard.Load(cohorts, work, row, cancel);
+            var board = await Scoreboard.Load(cohorts, context, row, cancel);
             var attempts = board.Attempts.OrderBy(attempt => attempt.Candidate!.Number).ToList();
-            var records = work.Db.Candidates.Where(record => record.AssessmentId == assessment);
-            var results = await LatestDecisions.Apply(work, attempts.Select(board.Rank), records, cancel);
+            var records = context.Db.Candidates.Where(record => record.AssessmentId == assessment);
+            var results = await LatestDecisions.Apply(context, attempts.Select(board.Rank), records, cancel);
             var rows = attempts.Zip(results, (attempt, result) => BuildRow(board, attempt, result));
             return new PointTable(ListColumns(attempts), [.. rows]);
         }, cancel);

@@ -13,29 +13,29 @@ public sealed class AssessmentReports(
     /// <summary>Lists the candidates who have finished, highest score first, with their latest decisions.</summary>
     public Task<IReadOnlyList<RankedCandidate>?> GetRanking(
         Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<RankedCandidate>?>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyList<RankedCandidate>?>(user, teamId, TeamRight.Read, async context =>
         {
-            if (await LoadScoreboard(work, assessment, cancel) is not { } board)
+            if (await LoadScoreboard(context, assessment, cancel) is not { } board)
             {
                 return null;
             }
 
-            var records = work.Db.Candidates.Where(row => row.AssessmentId == assessment);
-            return await LatestDecisions.Apply(work, board.Ranking, records, cancel);
+            var records = context.Db.Candidates.Where(row => row.AssessmentId == assessment);
+            return await LatestDecisions.Apply(context, board.Ranking, records, cancel);
         }, cancel);
 
     /// <summary>Returns an assessment's ranking, with its statistics, passing score, and trial results.</summary>
     public Task<AssessmentOverview?> GetOverview(
         Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
-        authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read(user, teamId, TeamRight.Read, async context =>
         {
-            var board = await LoadScoreboard(work, assessment, cancel);
+            var board = await LoadScoreboard(context, assessment, cancel);
             if (board is null)
             {
                 return null;
             }
 
-            return board.Overview with { HasSingleGrader = await Graders.HasSingleGrader(work) };
+            return board.Overview with { HasSingleGrader = await Graders.HasSingleGrader(context) };
         }, cancel);
 
     /// <summary>Returns an assessment's question statistics, with the questions that need attention first.</summary>
@@ -44,14 +44,14 @@ public sealed class AssessmentReports(
     /// </remarks>
     public Task<AssessmentStatistics?> GetStatistics(
         Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
-        authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read(user, teamId, TeamRight.Read, async context =>
         {
-            if (await LoadScoreboard(work, assessment, cancel) is not { Statistics: var statistics })
+            if (await LoadScoreboard(context, assessment, cancel) is not { Statistics: var statistics })
             {
                 return null;
             }
 
-            var revise = await revisions.Load(work.Db, statistics.Items.Select(item => item.Question), cancel);
+            var revise = await revisions.Load(context.Db, statistics.Items.Select(item => item.Question), cancel);
             var items = statistics.Items.Select(item => item with { Question = revise(item.Question) });
             return statistics with { Items = [.. items] };
         }, cancel);
@@ -61,46 +61,46 @@ public sealed class AssessmentReports(
     /// </summary>
     public Task<CandidateReport?> GetReport(
         Guid user, Guid teamId, Guid candidate, CancellationToken cancel = default) =>
-        authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read(user, teamId, TeamRight.Read, async context =>
         {
-            var row = await work.QueryCandidate(candidate).SingleOrDefaultAsync(cancel);
+            var row = await context.QueryCandidate(candidate).SingleOrDefaultAsync(cancel);
             if (row is not { SessionId: { } session, IsColleague: false })
             {
                 return null;
             }
 
-            var assessment = await work.QueryAssessment(row.AssessmentId).SingleAsync(cancel);
-            if (await attempts.Load(work.Db, assessment, session, work.Now, cancel) is not [var attempt])
+            var assessment = await context.QueryAssessment(row.AssessmentId).SingleAsync(cancel);
+            if (await attempts.Load(context.Db, assessment, session, context.Now, cancel) is not [var attempt])
             {
                 return null;
             }
 
-            return await BuildReport(work, await LoadScoreboard(work, assessment, cancel), attempt, cancel);
+            return await BuildReport(context, await LoadScoreboard(context, assessment, cancel), attempt, cancel);
         }, cancel);
 
     /// <summary>Loads all attempts as the viewer is allowed to see them.</summary>
-    internal Task<Scoreboard> LoadScoreboard(TeamContext work, AssessmentRow assessment, CancellationToken cancel) =>
-        Scoreboard.Load(cohorts, work, assessment, cancel);
+    internal Task<Scoreboard> LoadScoreboard(TeamContext context, AssessmentRow assessment, CancellationToken cancel) =>
+        Scoreboard.Load(cohorts, context, assessment, cancel);
 
     private static async Task<CandidateReport> BuildReport(
-        TeamContext work, Scoreboard board, GradedAttempt attempt, CancellationToken cancel)
+        TeamContext context, Scoreboard board, GradedAttempt attempt, CancellationToken cancel)
     {
         var id = attempt.Candidate!.Id;
         var redacted = board.RedactIfBlind(attempt);
         var isBlind = board.IsBlind(attempt);
-        var reviews = await work.Db.Reviews
+        var reviews = await context.Db.Reviews
             .Where(review => review.CandidateId == id)
             .OrderBy(review => review.At)
             .Select(review => new
             {
                 Row = review,
-                By = work.Db.Accounts
+                By = context.Db.Accounts
                     .Where(account => account.Id == review.ReviewerId)
                     .Select(account => account.Email)
                     .FirstOrDefault(),
             })
             .ToListAsync(cancel);
-        var evidence = await work.Db.Evidence
+        var evidence = await context.Db.Evidence
             .Where(row => row.CandidateId == id)
             .OrderBy(row => row.Id)
             .Select(row => new Evidence(row.At, row.Kind, row.Size))
@@ -120,13 +120,13 @@ public sealed class AssessmentReports(
         };
     }
 
-    private async Task<Scoreboard?> LoadScoreboard(TeamContext work, Guid assessment, CancellationToken cancel)
+    private async Task<Scoreboard?> LoadScoreboard(TeamContext context, Guid assessment, CancellationToken cancel)
     {
-        if (await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel) is not { } row)
+        if (await context.QueryAssessment(assessment).SingleOrDefaultAsync(cancel) is not { } row)
         {
             return null;
         }
 
-        return await LoadScoreboard(work, row, cancel);
+        return await LoadScoreboard(context, row, cancel);
     }
 }

@@ -9,23 +9,23 @@ public sealed class AttemptTimes(TeamAuthorizer authorizer)
     /// <summary>Returns the timing of an assessment's finished attempts, keyed by candidate ID.</summary>
     public Task<IReadOnlyDictionary<Guid, AttemptTime>?> ListForAssessment(
         Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyDictionary<Guid, AttemptTime>?>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyDictionary<Guid, AttemptTime>?>(user, teamId, TeamRight.Read, async context =>
         {
-            if (!await work.QueryAssessment(assessment).AnyAsync(cancel))
+            if (!await context.QueryAssessment(assessment).AnyAsync(cancel))
             {
                 return null;
             }
 
-            var attempts = await work.Db.Candidates
+            var attempts = await context.Db.Candidates
                 .Where(row => row.AssessmentId == assessment)
                 .Join(
-                    work.Db.Sessions,
+                    context.Db.Sessions,
                     row => row.SessionId,
                     session => (Guid?)session.Id,
                     (row, session) => new { row.Id, Session = session })
                 .ToListAsync(cancel);
             return attempts
-                .Where(item => item.Session.EndedAt(work.Now) is not null)
+                .Where(item => item.Session.EndedAt(context.Now) is not null)
                 .ToDictionary(item => item.Id, item => AttemptTime.From(item.Session));
         }, cancel);
 }

@@ -27,20 +27,20 @@ public sealed class CandidateDecisions(
         Decision decision,
         string reason,
         CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
             if (FindRefusal(decision, reason, stageCount: 1) is { } refusal)
             {
                 return refusal;
             }
 
-            await work.Lock();
-            if (await NeedsScorecard(work, [candidate]))
+            await context.Lock();
+            if (await NeedsScorecard(context, [candidate]))
             {
                 return TeamOutcome.ScorecardRequired;
             }
 
-            return await Save(work, [candidate], Guid.CreateVersion7(work.Now), decision, reason.Trim());
+            return await Save(context, [candidate], Guid.CreateVersion7(context.Now), decision, reason.Trim());
         }, cancel);
 
     /// <summary>Makes the same decision on tests and interviews, skipping those that already have it.</summary>
@@ -57,7 +57,8 @@ public sealed class CandidateDecisions(
             user,
             teamId,
             TeamRight.Curate,
-            work => SaveStages(work, [.. testRecordIds.Distinct()], [.. interviewIds.Distinct()], decision, reason),
+            context =>
+                SaveStages(context, [.. testRecordIds.Distinct()], [.. interviewIds.Distinct()], decision, reason),
             cancel);
 
     /// <summary>
@@ -65,21 +66,21 @@ public sealed class CandidateDecisions(
     /// </summary>
     public Task<IReadOnlyList<DecisionEntry>?> ListForCandidate(
         Guid user, Guid teamId, Guid candidate, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<DecisionEntry>?>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyList<DecisionEntry>?>(user, teamId, TeamRight.Read, async context =>
         {
-            if (!await work.QueryCandidate(candidate).AnyAsync(cancel))
+            if (!await context.QueryCandidate(candidate).AnyAsync(cancel))
             {
                 return null;
             }
 
-            var ungraded = await written.ListBlindCandidates(work, work.QueryCandidate(candidate), cancel);
-            var seesAll = ungraded.Count == 0 && !await NeedsScorecard(work, [candidate]);
-            return await work.Db.Decisions
+            var ungraded = await written.ListBlindCandidates(context, context.QueryCandidate(candidate), cancel);
+            var seesAll = ungraded.Count == 0 && !await NeedsScorecard(context, [candidate]);
+            return await context.Db.Decisions
                 .Where(row => row.CandidateId == candidate && (seesAll || row.By == user))
                 .OrderByDescending(row => row.Id)
                 .Select(row => new DecisionEntry(
                     row.At,
-                    work.Db.Accounts
+                    context.Db.Accounts
                         .Where(account => account.Id == row.By).Select(account => account.Email).FirstOrDefault(),
                     row.Decision,
                     row.Reason,
@@ -91,14 +92,14 @@ public sealed class CandidateDecisions(
     /// <param name="id">The decision's ID, unless <see cref="DecisionIds"/> needs a later one.</param>
     /// <returns>The outcome for the last test.</returns>
     internal static async Task<TeamOutcome> Save(
-        TeamContext work, List<Guid> candidates, Guid id, Decision decision, string reason)
+        TeamContext context, List<Guid> candidates, Guid id, Decision decision, string reason)
     {
         var outcome = TeamOutcome.Succeeded;
         var saved = new List<Guid>();
-        id = await DecisionIds.PlaceLast(work, candidates, id);
+        id = await DecisionIds.PlaceLast(context, candidates, id);
         foreach (var candidate in candidates)
         {
-            var decided = await InvitationStore.Apply(work, candidate, record => record.Decide(decision, reason));
+            var decided = await InvitationStore.Apply(context, candidate, record => record.Decide(decision, reason));
             outcome = decided.Outcome;
             if (!decided.Succeeded)
             {
@@ -106,25 +107,25 @@ public sealed class CandidateDecisions(
             }
 
             saved.Add(candidate);
-            work.Db.Decisions.Add(new DecisionRow
+            context.Db.Decisions.Add(new DecisionRow
             {
                 CandidateId = candidate,
                 Id = id,
-                By = work.User,
+                By = context.User,
                 Decision = decision,
                 Reason = reason,
-                At = work.Now,
+                At = context.Now,
                 IsStageKnown = true,
             });
-            await work.Db.SaveChangesAsync();
+            await context.Db.SaveChangesAsync();
 
             // Recheck the result, because one grade per answer is enough once there's a decision.
-            await FinalResultPublisher.FlagCandidate(work, candidate);
+            await FinalResultPublisher.FlagCandidate(context, candidate);
         }
 
-        await InvitationStore.ClearDismissal(work.Db.Candidates.Where(row => saved.Contains(row.Id)));
-        await DecisionMessageWriter.CancelOutdatedEmails(work, saved);
-        await DecisionEvents.PublishForTests(work, saved, decision);
+        await InvitationStore.ClearDismissal(context.Db.Candidates.Where(row => saved.Contains(row.Id)));
+        await DecisionMessageWriter.CancelOutdatedEmails(context, saved);
+        await DecisionEvents.PublishForTests(context, saved, decision);
         return outcome;
     }
 
@@ -143,10 +144,10 @@ public sealed class CandidateDecisions(
         return stageCount is 0 or > MaxStages ? TeamOutcome.InvalidSelection : null;
     }
 
-    private static async Task<TeamResult<List<CandidateRow>>> LoadFinishedTests(TeamContext work, List<Guid> ids)
+    private static async Task<TeamResult<List<CandidateRow>>> LoadFinishedTests(TeamContext context, List<Guid> ids)
     {
-        var tests = work.QueryAssessments().Select(row => row.Id);
-        var selected = work.Db.Candidates
+        var tests = context.QueryAssessments().Select(row => row.Id);
+        var selected = context.Db.Candidates
             .Where(row => ids.Contains(row.Id) && tests.Contains(row.AssessmentId) && !row.IsColleague);
         var rows = await selected.OrderBy(row => row.Number).ToListAsync();
         if (rows.Count != ids.Count)
@@ -154,7 +155,7 @@ public sealed class CandidateDecisions(
             return TeamOutcome.NotFound;
         }
 
-        if (await NeedsScorecard(work, ids))
+        if (await NeedsScorecard(context, ids))
         {
             return TeamOutcome.ScorecardRequired;
         }
@@ -166,7 +167,7 @@ public sealed class CandidateDecisions(
 
         foreach (var test in rows.GroupBy(row => row.AssessmentId))
         {
-            var finished = GradedAttempts.QueryFinishedIds(work.Db, test.Key, work.Now);
+            var finished = GradedAttempts.QueryFinishedIds(context.Db, test.Key, context.Now);
             if (await selected.CountAsync(row => finished.Contains(row.SessionId!.Value)) != test.Count())
             {
                 return TeamOutcome.StillRunning;
@@ -176,38 +177,38 @@ public sealed class CandidateDecisions(
         return rows;
     }
 
-    private static async Task<bool> NeedsScorecard(TeamContext work, List<Guid> candidates) =>
-        (await LiveInterviewPanels.ListUnscoredCandidates(work, CancellationToken.None)).Overlaps(candidates);
+    private static async Task<bool> NeedsScorecard(TeamContext context, List<Guid> candidates) =>
+        (await LiveInterviewPanels.ListUnscoredCandidates(context, CancellationToken.None)).Overlaps(candidates);
 
     private async Task<TeamOutcome> SaveStages(
-        TeamContext work, List<Guid> recordIds, List<Guid> interviewIds, Decision decision, string reason)
+        TeamContext context, List<Guid> recordIds, List<Guid> interviewIds, Decision decision, string reason)
     {
         if (FindRefusal(decision, reason, recordIds.Count + interviewIds.Count) is { } refusal)
         {
             return refusal;
         }
 
-        await work.Lock();
-        var tests = await LoadFinishedTests(work, recordIds);
-        var interviews = await interviewDecisions.LoadDecidable(work, interviewIds);
+        await context.Lock();
+        var tests = await LoadFinishedTests(context, recordIds);
+        var interviews = await interviewDecisions.LoadDecidable(context, interviewIds);
         if (tests.Value is null || interviews.Value is null)
         {
             return tests.Succeeded ? interviews.Outcome : tests.Outcome;
         }
 
-        var finished = LiveInterviewPanels.QueryFinished(work);
+        var finished = LiveInterviewPanels.QueryFinished(context);
         if (await finished.CountAsync(row => interviewIds.Contains(row.Id)) != interviewIds.Count)
         {
             return TeamOutcome.InterviewUnfinished;
         }
 
         // Repeating a stage's decision matters if another stage has overruled it since.
-        var overruled = await LatestDecisions.ListOverruled(work, recordIds, interviewIds, decision);
+        var overruled = await LatestDecisions.ListOverruled(context, recordIds, interviewIds, decision);
         var changedTests = tests.Value.Where(row => row.Decision != decision || overruled.Contains(row.Id))
             .Select(row => row.Id);
         var changedInterviews = interviews.Value.FindAll(row => row.Decision != decision || overruled.Contains(row.Id));
-        await Save(work, [.. changedTests], Guid.CreateVersion7(work.Now), decision, reason.Trim());
-        await InterviewDecisions.Save(work, changedInterviews, decision, reason.Trim());
+        await Save(context, [.. changedTests], Guid.CreateVersion7(context.Now), decision, reason.Trim());
+        await InterviewDecisions.Save(context, changedInterviews, decision, reason.Trim());
         return TeamOutcome.Succeeded;
     }
 }

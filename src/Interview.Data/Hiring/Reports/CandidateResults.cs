@@ -14,15 +14,16 @@ public sealed class CandidateResults(TeamAuthorizer authorizer, CohortCache coho
     /// <param name="size">The maximum number of results.</param>
     public Task<IReadOnlyList<CandidateResult>?> ListPage(
         Guid user, Guid teamId, Guid assessment, int after, int size, CancellationToken cancel = default) =>
-        authorizer.Read(user, teamId, TeamRight.Read, work =>
-            LoadResults(work, assessment, work.Db.Candidates.Where(row => row.Number > after), size, cancel), cancel);
+        authorizer.Read(user, teamId, TeamRight.Read, context =>
+            LoadResults(
+                context, assessment, context.Db.Candidates.Where(row => row.Number > after), size, cancel), cancel);
 
     /// <summary>Returns a candidate's result, or null if their attempt hasn't ended.</summary>
     public Task<CandidateResult?> Find(
         Guid user, Guid teamId, Guid assessment, Guid candidate, CancellationToken cancel = default) =>
-        authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read(user, teamId, TeamRight.Read, async context =>
         {
-            var results = await LoadResults(work, assessment, work.QueryCandidate(candidate), size: 1, cancel);
+            var results = await LoadResults(context, assessment, context.QueryCandidate(candidate), size: 1, cancel);
             return results is [var result] ? result : null;
         }, cancel);
 
@@ -44,11 +45,11 @@ public sealed class CandidateResults(TeamAuthorizer authorizer, CohortCache coho
     }
 
     private async Task<IReadOnlyList<CandidateResult>?> LoadResults(
-        TeamContext work, Guid assessment, IQueryable<CandidateRow> wanted, int size, CancellationToken cancel)
+        TeamContext context, Guid assessment, IQueryable<CandidateRow> wanted, int size, CancellationToken cancel)
     {
         // API clients still find those who moved to a later assessment.
-        var series = work.Db.QuerySeries(assessment).Where(id => id >= assessment);
-        var rows = await work.QueryAssessments().Where(row => series.Contains(row.Id)).ToListAsync(cancel);
+        var series = context.Db.QuerySeries(assessment).Where(id => id >= assessment);
+        var rows = await context.QueryAssessments().Where(row => series.Contains(row.Id)).ToListAsync(cancel);
         if (!rows.Exists(row => row.Id == assessment))
         {
             return null;
@@ -57,23 +58,23 @@ public sealed class CandidateResults(TeamAuthorizer authorizer, CohortCache coho
         var results = new List<CandidateResult>();
         foreach (var row in rows)
         {
-            results.AddRange(await LoadResults(work, row, wanted, size, cancel));
+            results.AddRange(await LoadResults(context, row, wanted, size, cancel));
         }
 
         var page = results.OrderBy(result => result.Candidate.Number).Take(size).ToList();
         var ids = page.ConvertAll(result => result.Candidate.Id);
-        var records = work.Db.Candidates.Where(row => ids.Contains(row.Id));
-        var decided = await LatestDecisions.Apply(work, page.Select(result => result.Candidate), records, cancel);
+        var records = context.Db.Candidates.Where(row => ids.Contains(row.Id));
+        var decided = await LatestDecisions.Apply(context, page.Select(result => result.Candidate), records, cancel);
         return [.. page.Zip(decided, (result, candidate) => result with { Candidate = candidate })];
     }
 
     private async Task<List<CandidateResult>> LoadResults(
-        TeamContext work, AssessmentRow row, IQueryable<CandidateRow> wanted, int size, CancellationToken cancel)
+        TeamContext context, AssessmentRow row, IQueryable<CandidateRow> wanted, int size, CancellationToken cancel)
     {
         var sessions = await wanted
             .Where(candidateRow => candidateRow.AssessmentId == row.Id && !candidateRow.IsColleague)
             .Join(
-                work.Db.Sessions.Where(session => session.FinishedAt != null || session.Deadline <= work.Now),
+                context.Db.Sessions.Where(session => session.FinishedAt != null || session.Deadline <= context.Now),
                 candidateRow => candidateRow.SessionId,
                 session => (Guid?)session.Id,
                 (candidateRow, session) => new { candidateRow.Number, Session = session })
@@ -86,7 +87,7 @@ public sealed class CandidateResults(TeamAuthorizer authorizer, CohortCache coho
             return [];
         }
 
-        var board = await Scoreboard.Load(cohorts, work, row, cancel);
+        var board = await Scoreboard.Load(cohorts, context, row, cancel);
         return
         [
             .. from session in sessions

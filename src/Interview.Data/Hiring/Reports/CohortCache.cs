@@ -17,55 +17,55 @@ public sealed class CohortCache(GradedAttempts attempts) : IDisposable
     private readonly MemoryCache _entries = new(new MemoryCacheOptions { SizeLimit = MaxBytes });
     private readonly LoadQueue<Entry> _loads = new();
 
-    internal async Task<Cohort> Load(TeamContext work, AssessmentRow assessment, CancellationToken cancel)
+    internal async Task<Cohort> Load(TeamContext context, AssessmentRow assessment, CancellationToken cancel)
     {
-        var check = await Check(work, assessment, _entries.Get<Entry>(assessment.Id), cancel);
+        var check = await Check(context, assessment, _entries.Get<Entry>(assessment.Id), cancel);
         if (check.IsCurrent)
         {
-            return Keep(work, assessment.Id, check.Cached!, check.Cached).Cohort;
+            return Keep(context, assessment.Id, check.Cached!, check.Cached).Cohort;
         }
 
-        var entry = await _loads.Run(assessment.Id, shared => Update(work, assessment, check, shared), cancel);
+        var entry = await _loads.Run(assessment.Id, shared => Update(context, assessment, check, shared), cancel);
         return entry.Cohort;
     }
 
     public void Dispose() => _entries.Dispose();
 
     private static async Task<Freshness> Check(
-        TeamContext work, AssessmentRow assessment, Entry? cached, CancellationToken cancel)
+        TeamContext context, AssessmentRow assessment, Entry? cached, CancellationToken cancel)
     {
         var contributors = cached?.Cohort.Contributors ?? [];
-        var version = await CohortVersion.Load(work, assessment, cached?.Version, contributors, cancel);
+        var version = await CohortVersion.Load(context, assessment, cached?.Version, contributors, cancel);
         if (cached is null || cached.Version.Rules != version.Rules)
         {
             return new Freshness(Cached: null, version, []);
         }
 
         var sessions = cached.Watched.ConvertAll(answers => answers.Session);
-        var current = await AnswersVersion.List(work.Db, sessions, cancel);
+        var current = await AnswersVersion.List(context.Db, sessions, cancel);
         return new Freshness(cached, version, [.. cached.Watched.Except(current).Select(answers => answers.Session)]);
     }
 
     private static async Task<List<Guid>> ListChanges(
-        TeamContext work, Guid assessment, CohortVersion version, Entry? cached, CancellationToken cancel)
+        TeamContext context, Guid assessment, CohortVersion version, Entry? cached, CancellationToken cancel)
     {
         if (cached is null)
         {
-            return await GradedAttempts.QueryFinishedIds(work.Db, assessment, work.Now).ToListAsync(cancel);
+            return await GradedAttempts.QueryFinishedIds(context.Db, assessment, context.Now).ToListAsync(cancel);
         }
 
         if (version.Continues(cached.Version)
-            && await CohortChanges.ListSince(work, assessment, cached.Version, cancel) is { } sessions)
+            && await CohortChanges.ListSince(context, assessment, cached.Version, cancel) is { } sessions)
         {
             return sessions;
         }
 
-        return await CohortChanges.CompareAll(work, assessment, cached.Cohort.Attempts, cancel);
+        return await CohortChanges.CompareAll(context, assessment, cached.Cohort.Attempts, cancel);
     }
 
     /// <summary>It can't be canceled, because other requests may be waiting for its result.</summary>
     /// <param name="shared">What another request loaded while this one waited, even if it's too large to keep.</param>
-    private async Task<Entry> Update(TeamContext work, AssessmentRow assessment, Freshness check, Entry? shared)
+    private async Task<Entry> Update(TeamContext context, AssessmentRow assessment, Freshness check, Entry? shared)
     {
         var cancel = CancellationToken.None;
         var id = assessment.Id;
@@ -73,8 +73,8 @@ public sealed class CohortCache(GradedAttempts attempts) : IDisposable
         // The other request may have read the database before a write that this one has to see.
         if ((shared ?? _entries.Get<Entry>(id)) is { } latest && !ReferenceEquals(latest, check.Cached))
         {
-            assessment = await work.Db.Assessments.SingleOrDefaultAsync(row => row.Id == id, cancel) ?? assessment;
-            check = await Check(work, assessment, latest, cancel);
+            assessment = await context.Db.Assessments.SingleOrDefaultAsync(row => row.Id == id, cancel) ?? assessment;
+            check = await Check(context, assessment, latest, cancel);
             if (check.IsCurrent)
             {
                 return latest;
@@ -82,23 +82,23 @@ public sealed class CohortCache(GradedAttempts attempts) : IDisposable
         }
 
         var (cached, version, changed) = check;
-        changed.UnionWith(await ListChanges(work, id, version, cached, cancel));
-        var entry = await Refresh(work, assessment, version, cached, changed, cancel);
+        changed.UnionWith(await ListChanges(context, id, version, cached, cancel));
+        var entry = await Refresh(context, assessment, version, cached, changed, cancel);
 
         // A correction may have been made since the version was read, and be undone before the next read.
-        if (await CohortVersion.LoadCorrections(work.Db, id, cancel) != version.Keys.Corrections)
+        if (await CohortVersion.LoadCorrections(context.Db, id, cancel) != version.Keys.Corrections)
         {
             entry = entry with { Version = version with { Keys = default } };
         }
 
-        return Keep(work, id, entry, cached);
+        return Keep(context, id, entry, cached);
     }
 
     /// <summary>Stops watching the attempts that can no longer change, and stores the entry if it's new.</summary>
-    private Entry Keep(TeamContext work, Guid assessment, Entry entry, Entry? cached)
+    private Entry Keep(TeamContext context, Guid assessment, Entry entry, Entry? cached)
     {
         var stillWatched = entry.Watched.FindAll(answers =>
-            entry.Cohort.Find(answers.Session) is { } attempt && answers.CanChange(attempt, work.Now));
+            entry.Cohort.Find(answers.Session) is { } attempt && answers.CanChange(attempt, context.Now));
         if (ReferenceEquals(entry, cached) && stillWatched.Count == entry.Watched.Count)
         {
             return entry;
@@ -110,19 +110,19 @@ public sealed class CohortCache(GradedAttempts attempts) : IDisposable
     }
 
     private async Task<Entry> Refresh(
-        TeamContext work,
+        TeamContext context,
         AssessmentRow assessment,
         CohortVersion version,
         Entry? cached,
         HashSet<Guid> changed,
         CancellationToken cancel)
     {
-        var db = work.Db;
+        var db = context.Db;
         var ids = changed.ToList();
         var watched = cached?.Watched.FindAll(answers => !changed.Contains(answers.Session)) ?? [];
         watched.AddRange(await AnswersVersion.List(db, ids, cancel));
 
-        var finished = GradedAttempts.QueryFinishedSessions(db, work.Now)
+        var finished = GradedAttempts.QueryFinishedSessions(db, context.Now)
             .Select(row => row.Id).Where(id => EF.Parameter(ids).Contains(id));
         var stored = await attempts.LoadStored(db, assessment, finished, only: null, cancel);
         var estimates = await StoredEstimates.Load(db, assessment.Id, cancel);

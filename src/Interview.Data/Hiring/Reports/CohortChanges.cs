@@ -28,9 +28,9 @@ internal static class CohortChanges
 
     /// <summary>Reads only the rows after a version. Returns null if they don't say which attempts changed.</summary>
     public static async Task<List<Guid>?> ListSince(
-        TeamContext work, Guid assessment, CohortVersion version, CancellationToken cancel)
+        TeamContext context, Guid assessment, CohortVersion version, CancellationToken cancel)
     {
-        var db = work.Db;
+        var db = context.Db;
         var entries = await db.AuditEntries
             .Where(row => row.AssessmentId == assessment && row.At > version.AuditEntries.Latest)
             .Select(row => new { row.Action, row.At, row.CandidateNumber })
@@ -40,7 +40,7 @@ internal static class CohortChanges
             return null;
         }
 
-        var sessions = await ListEnded(work, assessment, version.AttemptEnds.Latest, cancel);
+        var sessions = await ListEnded(context, assessment, version.AttemptEnds.Latest, cancel);
         if (entries.Count > 0)
         {
             var numbers = entries.Select(entry => entry.CandidateNumber).OfType<int>().ToList();
@@ -53,21 +53,21 @@ internal static class CohortChanges
 
     /// <summary>Compares the version of every attempt, which finds any change except to answers.</summary>
     public static async Task<List<Guid>> CompareAll(
-        TeamContext work, Guid assessment, IEnumerable<GradedAttempt> cached, CancellationToken cancel)
+        TeamContext context, Guid assessment, IEnumerable<GradedAttempt> cached, CancellationToken cancel)
     {
         var versions = cached.Select(AttemptVersion.Of).ToHashSet();
-        versions.SymmetricExceptWith(await AttemptVersion.List(work.Db, assessment, work.Now, cancel));
+        versions.SymmetricExceptWith(await AttemptVersion.List(context.Db, assessment, context.Now, cancel));
         return [.. versions.Select(version => version.Session)];
     }
 
     private static Task<List<Guid>> ListEnded(
-        TeamContext work, Guid assessment, DateTimeOffset after, CancellationToken cancel)
+        TeamContext context, Guid assessment, DateTimeOffset after, CancellationToken cancel)
     {
         // In a union, each half is one range of the index.
-        var sessions = GradedAttempts.QuerySessions(work.Db, assessment);
+        var sessions = GradedAttempts.QuerySessions(context.Db, assessment);
         var submitted = sessions.Where(row => row.FinishedAt > after);
         var timedOut = sessions.Where(
-            row => row.FinishedAt == null && row.Deadline > after && row.Deadline <= work.Now);
+            row => row.FinishedAt == null && row.Deadline > after && row.Deadline <= context.Now);
         return submitted.Select(row => row.Id).Concat(timedOut.Select(row => row.Id)).ToListAsync(cancel);
     }
 

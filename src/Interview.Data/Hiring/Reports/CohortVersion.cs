@@ -29,16 +29,16 @@ internal sealed record CohortVersion(
     double? PassingScore)
 {
     public static async Task<CohortVersion> Load(
-        TeamContext work,
+        TeamContext context,
         AssessmentRow assessment,
         CohortVersion? previous,
         List<Guid> contributors,
         CancellationToken cancel)
     {
-        var db = work.Db;
+        var db = context.Db;
         var entries = db.AuditEntries.Where(row => row.AssessmentId == assessment.Id);
         var sessions = GradedAttempts.QuerySessions(db, assessment.Id);
-        var timedOut = sessions.Where(row => row.FinishedAt == null && row.Deadline <= work.Now);
+        var timedOut = sessions.Where(row => row.FinishedAt == null && row.Deadline <= context.Now);
         var ends = sessions.Select(row => row.FinishedAt).Concat(timedOut.Select(row => row.Deadline));
 
         // A deleted candidate's anonymous copy is dated at the assessment's opening.

@@ -29,7 +29,7 @@ public sealed class Corrections(
 
     private const int MaxAttempts = 10;
 
-    private delegate Task Commit(TeamContext work);
+    private delegate Task Commit(TeamContext context);
 
     /// <summary>Previews a correction's effects, or returns null if <see cref="Apply"/> would reject it.</summary>
     public Task<CorrectionPreview?> Preview(
@@ -38,14 +38,14 @@ public sealed class Corrections(
         Guid assessment,
         CorrectionRequest correction,
         CancellationToken cancel = default) =>
-        authorizer.Read(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Read(user, teamId, TeamRight.Curate, async context =>
         {
-            if (await Plan(work, assessment, correction, cancel) is not var (_, _, preview))
+            if (await Plan(context, assessment, correction, cancel) is not var (_, _, preview))
             {
                 return null;
             }
 
-            return await HideDecisions(work, preview, cancel);
+            return await HideDecisions(context, preview, cancel);
         }, cancel);
 
     /// <summary>
@@ -81,7 +81,7 @@ public sealed class Corrections(
                 return TeamOutcome.InvalidCorrection;
             }
 
-            return new Commit(work => SaveCorrection(work, planner, next, preview.Changes, reason.Trim()));
+            return new Commit(context => SaveCorrection(context, planner, next, preview.Changes, reason.Trim()));
         }, cancel);
 
     /// <summary>Previews undoing a correction, or returns null if it isn't the question's latest.</summary>
@@ -92,15 +92,15 @@ public sealed class Corrections(
         string contentHash,
         int number,
         CancellationToken cancel = default) =>
-        authorizer.Read(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Read(user, teamId, TeamRight.Curate, async context =>
         {
-            var planner = await FindUndoable(work, assessment, contentHash, number, cancel);
+            var planner = await FindUndoable(context, assessment, contentHash, number, cancel);
             if (planner is null)
             {
                 return null;
             }
 
-            return await HideDecisions(work, planner.PreviewUndo(), cancel);
+            return await HideDecisions(context, planner.PreviewUndo(), cancel);
         }, cancel);
 
     /// <summary>
@@ -122,14 +122,14 @@ public sealed class Corrections(
             }
 
             var changes = planner.PreviewUndo().Changes;
-            return new Commit(work => SaveUndo(work, planner, changes));
+            return new Commit(context => SaveUndo(context, planner, changes));
         }, cancel);
 
     /// <summary>Hides the decisions about candidates for whom the member still owes a scorecard.</summary>
     internal static async Task<CorrectionPreview> HideDecisions(
-        TeamContext work, CorrectionPreview preview, CancellationToken cancel)
+        TeamContext context, CorrectionPreview preview, CancellationToken cancel)
     {
-        var unscored = await LiveInterviewPanels.ListUnscoredCandidates(work, cancel);
+        var unscored = await LiveInterviewPanels.ListUnscoredCandidates(context, cancel);
         return preview with { Changes = [.. preview.Changes.Select(Hide)], Kept = [.. preview.Kept.Select(Hide)] };
 
         ScoreChange Hide(ScoreChange change) => unscored.Contains(change.Candidate)
@@ -138,56 +138,56 @@ public sealed class Corrections(
     }
 
     private static async Task<TeamOutcome> RefuseIfVisible(
-        TeamContext work, Guid assessment, TeamOutcome refusal, CancellationToken cancel) =>
-        await work.QueryAssessment(assessment).AnyAsync(cancel) ? refusal : TeamOutcome.NotFound;
+        TeamContext context, Guid assessment, TeamOutcome refusal, CancellationToken cancel) =>
+        await context.QueryAssessment(assessment).AnyAsync(cancel) ? refusal : TeamOutcome.NotFound;
 
     private static async Task SaveCorrection(
-        TeamContext work,
+        TeamContext context,
         CorrectionPlanner planner,
         Correction next,
         ImmutableArray<ScoreChange> changes,
         string reason)
     {
         var assessment = planner.Stored.Assessment.Id;
-        var entry = next.Entry with { Reason = reason, DecisionId = Guid.CreateVersion7(work.Now) };
-        await QuestionSnapshots.Save(work.Db, next.Text);
+        var entry = next.Entry with { Reason = reason, DecisionId = Guid.CreateVersion7(context.Now) };
+        await QuestionSnapshots.Save(context.Db, next.Text);
         var all = planner.Corrections.Add(next with { Entry = entry });
-        await ReplaceCorrections(work, assessment, planner.Asked.Id, planner.Asked.ContentHash, all);
+        await ReplaceCorrections(context, assessment, planner.Asked.Id, planner.Asked.ContentHash, all);
         var explanation = $"“{planner.Asked.Title}” was {(next.IsLeftOut ? "left out" : "re-scored")}: {reason}";
-        await ReopenedDecisions.Reopen(work, changes, entry.DecisionId, explanation);
-        await FinalResultPublisher.FlagAssessment(work, assessment);
-        await work.WriteAuditEntry(
+        await ReopenedDecisions.Reopen(context, changes, entry.DecisionId, explanation);
+        await FinalResultPublisher.FlagAssessment(context, assessment);
+        await context.WriteAuditEntry(
             next.IsLeftOut ? TeamAction.LeftOutQuestion : TeamAction.CorrectedQuestion,
             assessment,
             new AuditDetails { Detail = planner.Asked.Title, Reason = reason, Affected = changes.Length });
     }
 
     private static async Task SaveUndo(
-        TeamContext work, CorrectionPlanner planner, ImmutableArray<ScoreChange> changes)
+        TeamContext context, CorrectionPlanner planner, ImmutableArray<ScoreChange> changes)
     {
         var assessment = planner.Stored.Assessment.Id;
         var last = planner.Corrections[^1];
         var reason = $"{(last.IsLeftOut ? "Leaving out" : "Re-scoring")} “{planner.Asked.Title}” was undone.";
-        await ReopenedDecisions.Restore(work, assessment, last.Entry.DecisionId, reason);
-        await ReopenedDecisions.Reopen(work, changes, Guid.CreateVersion7(work.Now), reason);
+        await ReopenedDecisions.Restore(context, assessment, last.Entry.DecisionId, reason);
+        await ReopenedDecisions.Reopen(context, changes, Guid.CreateVersion7(context.Now), reason);
         await ReplaceCorrections(
-            work, assessment, planner.Asked.Id, planner.Asked.ContentHash, planner.Corrections[..^1]);
-        await FinalResultPublisher.FlagAssessment(work, assessment);
-        await work.WriteAuditEntry(
+            context, assessment, planner.Asked.Id, planner.Asked.ContentHash, planner.Corrections[..^1]);
+        await FinalResultPublisher.FlagAssessment(context, assessment);
+        await context.WriteAuditEntry(
             TeamAction.UndidCorrection,
             assessment,
             new AuditDetails { Detail = planner.Asked.Title, Affected = changes.Length });
     }
 
     internal static async Task ReplaceCorrections(
-        TeamContext work, Guid assessment, string id, string hash, ImmutableArray<Correction> all)
+        TeamContext context, Guid assessment, string id, string hash, ImmutableArray<Correction> all)
     {
-        await work.Db.Corrections
+        await context.Db.Corrections
             .Where(row => row.AssessmentId == assessment && row.ContentHash == hash)
             .ExecuteDeleteAsync();
         if (all is [.., var last])
         {
-            work.Db.Corrections.Add(new CorrectionRow
+            context.Db.Corrections.Add(new CorrectionRow
             {
                 AssessmentId = assessment,
                 ContentHash = hash,
@@ -209,22 +209,22 @@ public sealed class Corrections(
         for (var attempt = 0; attempt < MaxAttempts; attempt++)
         {
             var version = await authorizer.Read(
-                user, teamId, TeamRight.Curate, work => ScoreVersion.Load(work, assessment, cancel), cancel);
+                user, teamId, TeamRight.Curate, context => ScoreVersion.Load(context, assessment, cancel), cancel);
             var planned = await authorizer.Read(user, teamId, TeamRight.Curate, plan, cancel);
             if (planned.Value is not { } commit)
             {
                 return planned.Outcome;
             }
 
-            var outcome = await authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+            var outcome = await authorizer.Write(user, teamId, TeamRight.Curate, async context =>
             {
-                await work.Lock();
-                if (await ScoreVersion.Load(work, assessment, CancellationToken.None) != version)
+                await context.Lock();
+                if (await ScoreVersion.Load(context, assessment, CancellationToken.None) != version)
                 {
                     return TeamOutcome.EditConflict;
                 }
 
-                await commit(work);
+                await commit(context);
                 return TeamOutcome.Succeeded;
             }, cancel);
             if (outcome != TeamOutcome.EditConflict)
@@ -237,10 +237,10 @@ public sealed class Corrections(
     }
 
     private async Task<(CorrectionPlanner Planner, Correction Next, CorrectionPreview Preview)?> Plan(
-        TeamContext work, Guid assessment, CorrectionRequest request, CancellationToken cancel)
+        TeamContext context, Guid assessment, CorrectionRequest request, CancellationToken cancel)
     {
-        var running = await GradedAttempts.CountRunning(work.Db, assessment, work.Now, cancel);
-        var planner = await LoadPlanner(work, assessment, request.ContentHash, cancel);
+        var running = await GradedAttempts.CountRunning(context.Db, assessment, context.Now, cancel);
+        var planner = await LoadPlanner(context, assessment, request.ContentHash, cancel);
         if (planner is null)
         {
             return null;
@@ -248,35 +248,35 @@ public sealed class Corrections(
 
         var id = planner.Asked.Id;
         var published = bank.FindPublic(id)
-            ?? (await reserved.ListAllowed(work, bank, cancel)).FirstOrDefault(question => question.Id == id)
-            ?? (await questionStore.ListPublished(work, cancel)).Find(question => question.Id == id);
+            ?? (await reserved.ListAllowed(context, bank, cancel)).FirstOrDefault(question => question.Id == id)
+            ?? (await questionStore.ListPublished(context, cancel)).Find(question => question.Id == id);
         planner = planner with { Running = running };
         return planner.PlanNext(request, published) is var (next, preview) ? (planner, next, preview) : null;
     }
 
     private async Task<CorrectionPlanner?> FindUndoable(
-        TeamContext work, Guid assessment, string hash, int number, CancellationToken cancel)
+        TeamContext context, Guid assessment, string hash, int number, CancellationToken cancel)
     {
-        var planner = await LoadPlanner(work, assessment, hash, cancel);
+        var planner = await LoadPlanner(context, assessment, hash, cancel);
         if (planner?.Corrections is not [.., var last] || last.Number != number || !last.CanUndo)
         {
             return null;
         }
 
-        var earlier = await ReopenedDecisions.ListDecidedBefore(work, assessment, last.Entry.DecisionId, cancel);
+        var earlier = await ReopenedDecisions.ListDecidedBefore(context, assessment, last.Entry.DecisionId, cancel);
         return planner with { DecidedEarlier = earlier };
     }
 
     private async Task<CorrectionPlanner?> LoadPlanner(
-        TeamContext work, Guid assessment, string hash, CancellationToken cancel)
+        TeamContext context, Guid assessment, string hash, CancellationToken cancel)
     {
-        var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
+        var row = await context.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
         if (row is null)
         {
             return null;
         }
 
-        var set = await TeamQueries.LoadVersion(work.Db, row.SetId, row.Version, cancel);
+        var set = await TeamQueries.LoadVersion(context.Db, row.SetId, row.Version, cancel);
         var asked = set.Items.FirstOrDefault(item => item.ContentHash == hash);
         if (asked is null)
         {
@@ -284,7 +284,7 @@ public sealed class Corrections(
         }
 
         return new CorrectionPlanner(
-            await questions.Load(work.Db, asked.Question, hash, cancel),
-            await cohorts.Load(work, row, cancel));
+            await questions.Load(context.Db, asked.Question, hash, cancel),
+            await cohorts.Load(context, row, cancel));
     }
 }

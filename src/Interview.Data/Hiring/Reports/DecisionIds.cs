@@ -11,10 +11,10 @@ internal static class DecisionIds
     private const int BitsAfterTime = 80;
 
     /// <summary>Returns the given ID, or a later one if these people have a decision that would follow it.</summary>
-    public static async Task<Guid> PlaceLast(TeamContext work, List<Guid> candidates, Guid id)
+    public static async Task<Guid> PlaceLast(TeamContext context, List<Guid> candidates, Guid id)
     {
-        var db = work.Db;
-        var records = await CandidateIdentity.ListRecords(work, candidates);
+        var db = context.Db;
+        var records = await CandidateIdentity.ListRecords(context, candidates);
         var interviews = db.LiveInterviews.Where(row => records.Contains(row.CandidateId)).Select(row => row.Id);
         var later = await db.Decisions.Where(row => records.Contains(row.CandidateId)).Select(row => row.Id)
             .Concat(db.InterviewDecisions.Where(row => interviews.Contains(row.InterviewId)).Select(row => row.Id))

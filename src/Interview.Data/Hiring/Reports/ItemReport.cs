@@ -62,7 +62,7 @@ public sealed record ItemReport(
             options = ComputeOptionShares(choice, history, answers, byStrength);
         }
 
-        var canDiscriminate = answers.Count >= ItemStatistics.LeastForDiscrimination && !item.IsLeftOut;
+        var canDiscriminate = answers.Count >= ItemStatistics.MinForDiscrimination && !item.IsLeftOut;
         return new ItemReport(
             question,
             item.ContentHash,

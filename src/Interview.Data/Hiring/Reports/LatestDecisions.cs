@@ -16,16 +16,16 @@ internal static class LatestDecisions
     /// <summary>Loads the latest decisions, by record. It skips interviews that a viewer can't open.</summary>
     /// <param name="records">The team's records. Those without a test are left out.</param>
     public static async Task<Dictionary<Guid, LatestDecision>> Load(
-        TeamContext work, IQueryable<CandidateRow> records, CancellationToken cancel)
+        TeamContext context, IQueryable<CandidateRow> records, CancellationToken cancel)
     {
-        var db = work.Db;
-        var withoutTest = work.QueryAllAssessments().Where(row => row.IsInterviewOnly)
+        var db = context.Db;
+        var withoutTest = context.QueryAllAssessments().Where(row => row.IsInterviewOnly)
             .Join(db.Candidates, assessment => assessment.Id, row => row.AssessmentId, (_, row) => row.Id);
         var related = records.Select(row => row.Id).Concat(withoutTest);
         var decided = db.LiveInterviews
             .Where(row => related.Contains(row.CandidateId))
             .Where(row => row.Decision != Decision.Open || row.SentDecision != null);
-        var testIds = await InterviewTestMatcher.Match(work, decided, cancel);
+        var testIds = await InterviewTestMatcher.Match(context, decided, cancel);
         var interviews = (await QueryInterviews(db, decided).ToListAsync(cancel))
             .Where(stage => testIds.ContainsKey(stage.Id))
             .ToLookup(stage => testIds[stage.Id]);
@@ -36,33 +36,34 @@ internal static class LatestDecisions
     /// <summary>Replaces the decisions on a test with the latest ones, unless the member has to wait.</summary>
     /// <param name="records">At least the records of <paramref name="results"/>.</param>
     public static async Task<List<RankedCandidate>> Apply(
-        TeamContext work,
+        TeamContext context,
         IEnumerable<RankedCandidate> results,
         IQueryable<CandidateRow> records,
         CancellationToken cancel)
     {
-        var decisions = await Load(work, records, cancel);
+        var decisions = await Load(context, records, cancel);
         return [.. results.Select(result => Apply(result, decisions.GetValueOrDefault(result.Id)))];
     }
 
     /// <summary>Returns the IDs of these tests and interviews whose role's latest decision is another one.</summary>
     public static async Task<HashSet<Guid>> ListOverruled(
-        TeamContext work, IEnumerable<Guid> records, IEnumerable<Guid> interviews, Decision decision)
+        TeamContext context, IEnumerable<Guid> records, IEnumerable<Guid> interviews, Decision decision)
     {
         if (decision == Decision.Open)
         {
             return [];
         }
 
-        var interviewRows = work.Db.LiveInterviews.Where(row => interviews.Contains(row.Id));
-        var testsByStage = await InterviewTestMatcher.Match(work, interviewRows, CancellationToken.None);
+        var interviewRows = context.Db.LiveInterviews.Where(row => interviews.Contains(row.Id));
+        var testsByStage = await InterviewTestMatcher.Match(context, interviewRows, CancellationToken.None);
         foreach (var record in records)
         {
             testsByStage[record] = record;
         }
 
         var tests = testsByStage.Values.ToList();
-        var latest = await Load(work, work.Db.Candidates.Where(row => tests.Contains(row.Id)), CancellationToken.None);
+        var latest = await Load(
+            context, context.Db.Candidates.Where(row => tests.Contains(row.Id)), CancellationToken.None);
         return
         [
             .. from stage in testsByStage
@@ -76,14 +77,15 @@ internal static class LatestDecisions
     /// Interviews without a test are for one role if they're in one record. A test comes first, so that it keeps a
     /// decision that an upgrade also gave to its interview.
     /// </remarks>
-    public static async Task<Dictionary<Guid, LatestDecision>> LoadByStage(TeamContext work, CancellationToken cancel)
+    public static async Task<Dictionary<Guid, LatestDecision>> LoadByStage(
+        TeamContext context, CancellationToken cancel)
     {
-        var decided = work.QueryInterviews().Where(row => row.Decision != Decision.Open || row.SentDecision != null);
-        var testIds = await InterviewTestMatcher.MatchWithNextStage(work, decided, cancel);
+        var decided = context.QueryInterviews().Where(row => row.Decision != Decision.Open || row.SentDecision != null);
+        var testIds = await InterviewTestMatcher.MatchWithNextStage(context, decided, cancel);
         var ids = testIds.Values.ToList();
-        var tests = QueryTests(work.Db, work.Db.Candidates.Where(row => EF.Parameter(ids).Contains(row.Id)));
+        var tests = QueryTests(context.Db, context.Db.Candidates.Where(row => EF.Parameter(ids).Contains(row.Id)));
         List<Stage> stages =
-            [.. await tests.ToListAsync(cancel), .. await QueryInterviews(work.Db, decided).ToListAsync(cancel)];
+            [.. await tests.ToListAsync(cancel), .. await QueryInterviews(context.Db, decided).ToListAsync(cancel)];
         var pairs =
             from role in stages.GroupBy(stage => testIds.GetValueOrDefault(stage.Id, stage.Record))
             let latest = ChooseLatest([.. role])

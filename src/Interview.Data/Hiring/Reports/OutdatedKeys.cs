@@ -17,10 +17,10 @@ public sealed class OutdatedKeys(
     /// options change.
     /// </summary>
     public Task<IReadOnlyList<OutdatedKey>?> List(Guid user, Guid teamId, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<OutdatedKey>>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyList<OutdatedKey>>(user, teamId, TeamRight.Read, async context =>
         {
-            var assessments = work.QueryAssessments().Select(row => row.Id);
-            var rows = await work.Db.Corrections
+            var assessments = context.QueryAssessments().Select(row => row.Id);
+            var rows = await context.Db.Corrections
                 .Where(row => assessments.Contains(row.AssessmentId))
                 .ToListAsync(cancel);
             var outdated = new List<OutdatedKey>();
@@ -28,7 +28,7 @@ public sealed class OutdatedKeys(
                 .GroupBy(row => row.QuestionId, StringComparer.Ordinal);
             foreach (var corrections in byQuestion)
             {
-                if (await FindOutdatedKey(work, corrections, cancel) is { } found)
+                if (await FindOutdatedKey(context, corrections, cancel) is { } found)
                 {
                     outdated.Add(found);
                 }
@@ -53,7 +53,7 @@ public sealed class OutdatedKeys(
     }
 
     private async Task<OutdatedKey?> FindOutdatedKey(
-        TeamContext work, IGrouping<string, CorrectionRow> corrections, CancellationToken cancel)
+        TeamContext context, IGrouping<string, CorrectionRow> corrections, CancellationToken cancel)
     {
         var latest = corrections
             .Select(row => CorrectionEntry.Deserialize(row).LastOrDefault(entry => !entry.IsLeftOut))
@@ -63,12 +63,12 @@ public sealed class OutdatedKeys(
             return null;
         }
 
-        if (await questionStore.FindQuestion(work, corrections.Key, cancel) is not ChoiceQuestion current)
+        if (await questionStore.FindQuestion(context, corrections.Key, cancel) is not ChoiceQuestion current)
         {
             return null;
         }
 
-        var snapshot = await snapshots.Load(work.Db, current.Id, latest.CorrectedHash, cancel);
+        var snapshot = await snapshots.Load(context.Db, current.Id, latest.CorrectedHash, cancel);
         return snapshot is ChoiceQuestion asked ? Compare(asked, latest.Key, current) : null;
     }
 }

@@ -6,23 +6,23 @@ namespace Interview.Data.Hiring.Reports;
 internal static class ReopenedDecisions
 {
     /// <summary>Reopens the decisions that the changes go against. All entries share one ID.</summary>
-    public static Task Reopen(TeamContext work, IEnumerable<ScoreChange> changes, Guid id, string reason)
+    public static Task Reopen(TeamContext context, IEnumerable<ScoreChange> changes, Guid id, string reason)
     {
         var candidates = changes.Where(change => change.ReopensDecision).Select(change => change.Candidate);
-        return CandidateDecisions.Save(work, [.. candidates], id, Decision.Open, reason);
+        return CandidateDecisions.Save(context, [.. candidates], id, Decision.Open, reason);
     }
 
     /// <summary>Restores the decisions reopened under an ID, unless a newer decision has been made.</summary>
-    public static async Task Restore(TeamContext work, Guid assessment, Guid id, string reason)
+    public static async Task Restore(TeamContext context, Guid assessment, Guid id, string reason)
     {
         // An entry got a later ID if the clock had gone back, but it still has the time.
         var reopenedAt = DecisionIds.GetTime(id);
-        var reopenings = work.Db.Decisions
+        var reopenings = context.Db.Decisions
             .Where(row => row.Id == id || (row.At == reopenedAt && row.Decision == Decision.Open))
-            .Where(row => work.Db.Candidates.Any(
+            .Where(row => context.Db.Candidates.Any(
                 candidate => candidate.Id == row.CandidateId && candidate.AssessmentId == assessment));
         var reopeningIds = await reopenings.Select(row => row.Id).ToHashSetAsync();
-        var entries = await work.Db.Decisions
+        var entries = await context.Db.Decisions
             .Where(row => reopenings.Any(other => other.CandidateId == row.CandidateId))
             .OrderByDescending(row => row.Id)
             .ToListAsync();
@@ -31,17 +31,18 @@ internal static class ReopenedDecisions
             .GroupBy(history => history[1].Decision, history => history[1].CandidateId);
         foreach (var candidates in restored)
         {
-            await CandidateDecisions.Save(work, [.. candidates], Guid.CreateVersion7(work.Now), candidates.Key, reason);
+            await CandidateDecisions.Save(
+                context, [.. candidates], Guid.CreateVersion7(context.Now), candidates.Key, reason);
         }
     }
 
     /// <summary>Returns the candidates whose latest decision is older than an ID. IDs are ordered by time.</summary>
     public static async Task<HashSet<Guid>> ListDecidedBefore(
-        TeamContext work, Guid assessment, Guid id, CancellationToken cancel)
+        TeamContext context, Guid assessment, Guid id, CancellationToken cancel)
     {
-        var decisions = await work.Db.Candidates.Where(row => row.AssessmentId == assessment)
+        var decisions = await context.Db.Candidates.Where(row => row.AssessmentId == assessment)
             .Join(
-                work.Db.Decisions,
+                context.Db.Decisions,
                 candidate => candidate.Id,
                 decision => decision.CandidateId,
                 (_, decision) => new { decision.CandidateId, decision.Id })

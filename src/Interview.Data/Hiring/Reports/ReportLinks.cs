@@ -23,42 +23,42 @@ public sealed class ReportLinks(
     /// <returns>The link's secret key, which is returned only once.</returns>
     public Task<TeamResult<string>> Share(
         Guid user, Guid teamId, Guid assessment, int days, CancellationToken cancel = default) =>
-        authorizer.Write<TeamResult<string>>(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write<TeamResult<string>>(user, teamId, TeamRight.Curate, async context =>
         {
             if (days is < 1 or > MaxDays)
             {
                 return TeamOutcome.InvalidLifetime;
             }
 
-            if (!await work.QueryAssessment(assessment).AnyAsync())
+            if (!await context.QueryAssessment(assessment).AnyAsync())
             {
                 return TeamOutcome.NotFound;
             }
 
             var key = LinkKey.Generate();
-            work.Db.ReportLinks.Add(new ReportLinkRow
+            context.Db.ReportLinks.Add(new ReportLinkRow
             {
-                Id = Guid.CreateVersion7(work.Now),
+                Id = Guid.CreateVersion7(context.Now),
                 AssessmentId = assessment,
                 KeyHash = LinkKey.Hash(key),
-                ExpiresAt = work.Now.AddDays(days),
+                ExpiresAt = context.Now.AddDays(days),
             });
-            await work.WriteAuditEntry(TeamAction.SharedReport, assessment, $"{days}");
+            await context.WriteAuditEntry(TeamAction.SharedReport, assessment, $"{days}");
             return key;
         }, cancel);
 
     /// <summary>Lists an assessment's unexpired share links, oldest first.</summary>
     public Task<IReadOnlyList<ReportLink>?> ListForAssessment(
         Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<ReportLink>?>(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Read<IReadOnlyList<ReportLink>?>(user, teamId, TeamRight.Curate, async context =>
         {
-            if (!await work.QueryAssessment(assessment).AnyAsync(cancel))
+            if (!await context.QueryAssessment(assessment).AnyAsync(cancel))
             {
                 return null;
             }
 
-            var rows = await work.Db.ReportLinks
-                .Where(row => row.AssessmentId == assessment && row.ExpiresAt > work.Now)
+            var rows = await context.Db.ReportLinks
+                .Where(row => row.AssessmentId == assessment && row.ExpiresAt > context.Now)
                 .OrderBy(row => row.Id)
                 .ToListAsync(cancel);
 
@@ -68,13 +68,13 @@ public sealed class ReportLinks(
                 return [];
             }
 
-            var creators = await CreatorLookup.Load(work, cancel);
+            var creators = await CreatorLookup.Load(context, cancel);
             return rows.ConvertAll(row => new ReportLink(row.Id, row.ExpiresAt, creators.GetCreator(row)));
         }, cancel);
 
     /// <summary>Revokes a share link.</summary>
     public Task<TeamOutcome> Withdraw(Guid user, Guid teamId, Guid link, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Curate, work => Withdraw(work, link), cancel);
+        authorizer.Write(user, teamId, TeamRight.Curate, context => Withdraw(context, link), cancel);
 
     /// <summary>Returns the shared report for a link, or null if the link is invalid or expired.</summary>
     /// <param name="key">The secret part of the link.</param>
@@ -98,52 +98,52 @@ public sealed class ReportLinks(
             .Where(row => row.TeamId == team.Id && row.UserId == reader)
             .Select(row => (TeamRole?)row.Role)
             .SingleOrDefaultAsync(cancel);
-        var work = new TeamContext(db, reader ?? Guid.Empty, team.Id, role ?? TeamRole.Viewer, now);
+        var context = new TeamContext(db, reader ?? Guid.Empty, team.Id, role ?? TeamRole.Viewer, now);
         var candidates = db.Candidates.Where(row => row.AssessmentId == assessment.Id);
         var board = role is null
-            ? await Scoreboard.LoadForNonMember(cohorts, work with { User = Guid.Empty }, assessment, cancel)
-            : await Scoreboard.Load(cohorts, work, assessment, cancel);
+            ? await Scoreboard.LoadForNonMember(cohorts, context with { User = Guid.Empty }, assessment, cancel)
+            : await Scoreboard.Load(cohorts, context, assessment, cancel);
         var unnamed = board.Ranking.Where(result => result is { IsForReader: true, Name: null })
             .Select(result => result.Id)
             .ToList();
         var named = candidates.Where(row => !unnamed.Contains(row.Id));
-        var ranking = await LatestDecisions.Apply(work, board.Ranking, candidates, cancel);
+        var ranking = await LatestDecisions.Apply(context, board.Ranking, candidates, cancel);
         return new SharedReport(
             team.Name,
             assessment.Terms.Title,
             link.ExpiresAt,
             [.. ranking.Select(candidate => candidate with { Email = null })],
-            [.. await interviews.LoadVisible(work, named, cancel)])
+            [.. await interviews.LoadVisible(context, named, cancel)])
         {
             Scale = board.Scale,
         };
     }
 
-    internal static async Task<TeamOutcome> Withdraw(TeamContext work, Guid link)
+    internal static async Task<TeamOutcome> Withdraw(TeamContext context, Guid link)
     {
-        if (await QueryForTeam(work).SingleOrDefaultAsync(row => row.Id == link) is not { } linkRow)
+        if (await QueryForTeam(context).SingleOrDefaultAsync(row => row.Id == link) is not { } linkRow)
         {
             return TeamOutcome.NotFound;
         }
 
-        var deleted = await QueryForTeam(work).Where(row => row.Id == link).ExecuteDeleteAsync();
+        var deleted = await QueryForTeam(context).Where(row => row.Id == link).ExecuteDeleteAsync();
         if (deleted == 0)
         {
             return TeamOutcome.NotFound;
         }
 
-        await DeletionLog.Add(work.Db, DeletionKind.ReportLink, link, work.Now);
-        await work.WriteAuditEntry(
+        await DeletionLog.Add(context.Db, DeletionKind.ReportLink, link, context.Now);
+        await context.WriteAuditEntry(
             TeamAction.WithdrewReport, link, new AuditDetails { Assessment = linkRow.AssessmentId });
         return TeamOutcome.Succeeded;
     }
 
-    internal static IQueryable<ReportLinkRow> QueryForTeam(TeamContext work)
+    internal static IQueryable<ReportLinkRow> QueryForTeam(TeamContext context)
     {
-        var teamAssessmentIds = work.Db.Assessments
-            .Where(row => row.TeamId == work.TeamId)
+        var teamAssessmentIds = context.Db.Assessments
+            .Where(row => row.TeamId == context.TeamId)
             .Select(row => row.Id);
-        return work.Db.ReportLinks.Where(row => teamAssessmentIds.Contains(row.AssessmentId));
+        return context.Db.ReportLinks.Where(row => teamAssessmentIds.Contains(row.AssessmentId));
     }
 }
 

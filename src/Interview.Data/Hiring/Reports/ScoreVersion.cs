@@ -15,12 +15,12 @@ internal sealed record ScoreVersion(
     int AuditEntries, int Candidates, int FinishedAttempts, int ScoredAnswers, long DraftSaves)
 {
     /// <summary>Loads an assessment's current score version, or returns null if the member can't see it.</summary>
-    public static Task<ScoreVersion?> Load(TeamContext work, Guid assessment, CancellationToken cancel)
+    public static Task<ScoreVersion?> Load(TeamContext context, Guid assessment, CancellationToken cancel)
     {
-        var db = work.Db;
-        var finished = GradedAttempts.QueryFinishedIds(db, assessment, work.Now);
+        var db = context.Db;
+        var finished = GradedAttempts.QueryFinishedIds(db, assessment, context.Now);
         var answers = db.Attempts.Where(row => finished.Contains(row.SessionId!.Value));
-        return work.QueryAssessment(assessment)
+        return context.QueryAssessment(assessment)
             .Select(_ => new ScoreVersion(
                 db.AuditEntries.Count(row => row.AssessmentId == assessment),
                 db.Candidates.Count(row => row.AssessmentId == assessment),

@@ -68,22 +68,22 @@ internal sealed class Scoreboard
     };
 
     public static async Task<Scoreboard> Load(
-        CohortCache cohorts, TeamContext work, AssessmentRow assessment, CancellationToken cancel)
+        CohortCache cohorts, TeamContext context, AssessmentRow assessment, CancellationToken cancel)
     {
-        var cohort = await cohorts.Load(work, assessment, cancel);
-        var isBlindGrader = await Graders.IsBlindGrader(work, assessment.Id, cancel);
-        var unscored = await LiveInterviewPanels.ListUnscoredCandidates(work, cancel);
-        return new Scoreboard(work, isBlindGrader, assessment.Terms.Minutes, cohort, unscored);
+        var cohort = await cohorts.Load(context, assessment, cancel);
+        var isBlindGrader = await Graders.IsBlindGrader(context, assessment.Id, cancel);
+        var unscored = await LiveInterviewPanels.ListUnscoredCandidates(context, cancel);
+        return new Scoreboard(context, isBlindGrader, assessment.Terms.Minutes, cohort, unscored);
     }
 
     /// <summary>Loads the attempts for a shared link's reader, who may be a member that has signed out.</summary>
     public static async Task<Scoreboard> LoadForNonMember(
-        CohortCache cohorts, TeamContext work, AssessmentRow assessment, CancellationToken cancel)
+        CohortCache cohorts, TeamContext context, AssessmentRow assessment, CancellationToken cancel)
     {
-        var cohort = await cohorts.Load(work, assessment, cancel);
-        var mayBeBlindGrader = await Graders.HasBlindGrader(work, assessment.Id, cancel);
-        var unscored = await LiveInterviewPanels.ListAwaitingScorecard(work, cancel);
-        return new Scoreboard(work, mayBeBlindGrader, assessment.Terms.Minutes, cohort, unscored);
+        var cohort = await cohorts.Load(context, assessment, cancel);
+        var mayBeBlindGrader = await Graders.HasBlindGrader(context, assessment.Id, cancel);
+        var unscored = await LiveInterviewPanels.ListAwaitingScorecard(context, cancel);
+        return new Scoreboard(context, mayBeBlindGrader, assessment.Terms.Minutes, cohort, unscored);
     }
 
     /// <summary>Determines whether the current user must grade an attempt before seeing others' grades.</summary>

@@ -22,8 +22,8 @@ public sealed class QuestionSets(
     /// <summary>Lists a team's question sets, newest first.</summary>
     public Task<IReadOnlyList<SetSummary>?> ListForTeam(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<SetSummary>>(user, teamId, TeamRight.Read, async work =>
-            await SelectSummaries(work.Db, work.QuerySets().OrderByDescending(row => row.Id))
+        authorizer.Read<IReadOnlyList<SetSummary>>(user, teamId, TeamRight.Read, async context =>
+            await SelectSummaries(context.Db, context.QuerySets().OrderByDescending(row => row.Id))
                 .ToListAsync(cancel), cancel);
 
     /// <summary>Returns a page of a team's question sets, oldest first.</summary>
@@ -31,21 +31,21 @@ public sealed class QuestionSets(
     /// <param name="size">The maximum number of results.</param>
     public Task<IReadOnlyList<SetSummary>?> ListPage(
         Guid user, Guid teamId, Guid after, int size, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<SetSummary>>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyList<SetSummary>>(user, teamId, TeamRight.Read, async context =>
             await SelectSummaries(
-                work.Db, work.QuerySets().Where(row => row.Id > after).OrderBy(row => row.Id).Take(size))
+                context.Db, context.QuerySets().Where(row => row.Id > after).OrderBy(row => row.Id).Take(size))
                 .ToListAsync(cancel), cancel);
 
     /// <summary>Returns a question set with its draft and versions, or null if not found.</summary>
     public Task<QuestionSet?> Find(Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
-        authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read(user, teamId, TeamRight.Read, async context =>
         {
-            if (await QuerySet(work, set).SingleOrDefaultAsync(cancel) is not { } row)
+            if (await QuerySet(context, set).SingleOrDefaultAsync(cancel) is not { } row)
             {
                 return null;
             }
 
-            var versions = await work.Db.SetVersions
+            var versions = await context.Db.SetVersions
                 .Where(version => version.SetId == set)
                 .OrderBy(version => version.Number)
                 .Select(version => new SetVersion(version.Number, version.PublishedAt))
@@ -59,14 +59,14 @@ public sealed class QuestionSets(
     /// <summary>Creates an empty question set.</summary>
     public Task<TeamResult<Guid>> Create(
         Guid user, Guid teamId, string title, CancellationToken cancel = default) =>
-        authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Curate, async context =>
         {
             if (!IsValidTitle(title))
             {
                 return TeamOutcome.InvalidTitle;
             }
 
-            return await Add(work, title, SetDefinition.Empty);
+            return await Add(context, title, SetDefinition.Empty);
         }, cancel);
 
     /// <summary>
@@ -74,15 +74,15 @@ public sealed class QuestionSets(
     /// </summary>
     public Task<TeamResult<SetSaveResult>> Merge(
         Guid user, Guid teamId, Guid set, SetDraft basis, SetDraft changed, CancellationToken cancel = default) =>
-        authorizer.Write<TeamResult<SetSaveResult>>(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write<TeamResult<SetSaveResult>>(user, teamId, TeamRight.Curate, async context =>
         {
-            await work.Lock();
+            await context.Lock();
             if (!IsValidTitle(changed.Title))
             {
                 return TeamOutcome.InvalidTitle;
             }
 
-            if (await QuerySet(work, set).SingleOrDefaultAsync() is not { } row)
+            if (await QuerySet(context, set).SingleOrDefaultAsync() is not { } row)
             {
                 return TeamOutcome.NotFound;
             }
@@ -96,21 +96,21 @@ public sealed class QuestionSets(
                 return new SetSaveResult(stored, merge.Draft);
             }
 
-            await Update(work, set, merge.Draft.Title, merge.Draft.Definition);
+            await Update(context, set, merge.Draft.Title, merge.Draft.Definition);
             return new SetSaveResult(merge.Draft, Refused: null);
         }, cancel);
 
     /// <summary>Validates a set's draft, and returns its question counts and errors.</summary>
     public Task<SetCheck?> Check(Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
-        authorizer.Read(user, teamId, TeamRight.Read, async work =>
-            (await BuildSnapshot(work, set, cancel))?.Check(version: null), cancel);
+        authorizer.Read(user, teamId, TeamRight.Read, async context =>
+            (await BuildSnapshot(context, set, cancel))?.Check(version: null), cancel);
 
     /// <summary>Draws a sample of one candidate's questions from the draft, or returns null if it has errors.</summary>
     public Task<IReadOnlyList<QuizSection>?> Draw(
         Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<QuizSection>?>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyList<QuizSection>?>(user, teamId, TeamRight.Read, async context =>
         {
-            var draft = await BuildSnapshot(work, set, cancel);
+            var draft = await BuildSnapshot(context, set, cancel);
             return draft is { Faults.IsEmpty: true } ? draft.Draw(SetSampler.GenerateSeed()) : null;
         }, cancel);
 
@@ -121,17 +121,17 @@ public sealed class QuestionSets(
     public async Task<SetCheck?> Publish(Guid user, Guid teamId, Guid set, CancellationToken cancel = default)
     {
         await PreloadQuestions(user, teamId, cancel);
-        return await authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        return await authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
-            if (!await SetReviews.AreRequired(work))
+            if (!await SetReviews.AreRequired(context))
             {
-                return await Publish(work, set);
+                return await Publish(context, set);
             }
 
-            var check = (await BuildSnapshot(work, set, CancellationToken.None))?.Check(version: null);
+            var check = (await BuildSnapshot(context, set, CancellationToken.None))?.Check(version: null);
             if (check is { Faults.IsEmpty: true })
             {
-                await SetReviews.RequestApproval(work, set);
+                await SetReviews.RequestApproval(context, set);
             }
 
             return check;
@@ -141,28 +141,28 @@ public sealed class QuestionSets(
     /// <summary>Returns the contents of a set's published version, or null if not found.</summary>
     public Task<SetSnapshot?> GetVersion(
         Guid user, Guid teamId, Guid set, int number, CancellationToken cancel = default) =>
-        authorizer.Read(user, teamId, TeamRight.Read, work => FindVersion(work, set, number, cancel), cancel);
+        authorizer.Read(user, teamId, TeamRight.Read, context => FindVersion(context, set, number, cancel), cancel);
 
     /// <summary>Lists the differences between a published version and a later version or the draft.</summary>
     /// <param name="from">The number of the earlier version.</param>
     /// <param name="to">The number of the later version; null for the draft.</param>
     public Task<IReadOnlyList<SetChange>?> Compare(
         Guid user, Guid teamId, Guid set, int from, int? to, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<SetChange>?>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyList<SetChange>?>(user, teamId, TeamRight.Read, async context =>
         {
-            var before = await FindVersion(work, set, from, cancel);
+            var before = await FindVersion(context, set, from, cancel);
             var after = to is { } number
-                ? await FindVersion(work, set, number, cancel)
-                : (await BuildSnapshot(work, set, cancel))?.Set;
+                ? await FindVersion(context, set, number, cancel)
+                : (await BuildSnapshot(context, set, cancel))?.Set;
             return before is null || after is null ? null : SetChange.Between(before, after);
         }, cancel);
 
     /// <summary>Returns a published version of a team's set, or null.</summary>
     internal static async Task<SetSnapshot?> FindVersion(
-        TeamContext work, Guid set, int number, CancellationToken cancel)
+        TeamContext context, Guid set, int number, CancellationToken cancel)
     {
-        var visibleSet = QuerySet(work, set);
-        var json = await work.Db.SetVersions
+        var visibleSet = QuerySet(context, set);
+        var json = await context.Db.SetVersions
             .Where(version => version.SetId == set && version.Number == number && visibleSet.Any())
             .Select(version => version.Frozen)
             .SingleOrDefaultAsync(cancel);
@@ -174,103 +174,104 @@ public sealed class QuestionSets(
         !string.IsNullOrWhiteSpace(title) && title.Length <= MaxTitleLength;
 
     /// <summary>Adds a set whose title is already validated, and returns its ID.</summary>
-    internal static async Task<Guid> Add(TeamContext work, string title, SetDefinition draft)
+    internal static async Task<Guid> Add(TeamContext context, string title, SetDefinition draft)
     {
-        var id = Guid.CreateVersion7(work.Now);
-        work.Db.QuestionSets.Add(new QuestionSetRow
+        var id = Guid.CreateVersion7(context.Now);
+        context.Db.QuestionSets.Add(new QuestionSetRow
         {
             Id = id,
-            TeamId = work.TeamId,
+            TeamId = context.TeamId,
             Title = title.Trim(),
             Draft = JsonSerializer.Serialize(draft),
-            ChangedAt = work.Now,
-            ChangedBy = work.User,
+            ChangedAt = context.Now,
+            ChangedBy = context.User,
         });
-        await work.Db.SaveChangesAsync();
+        await context.Db.SaveChangesAsync();
         return id;
     }
 
     /// <summary>Saves a validated title and a new draft.</summary>
-    internal static async Task<TeamOutcome> Update(TeamContext work, Guid set, string title, SetDefinition draft)
+    internal static async Task<TeamOutcome> Update(TeamContext context, Guid set, string title, SetDefinition draft)
     {
         var name = title.Trim();
         var json = JsonSerializer.Serialize(draft);
-        var updated = await QuerySet(work, set).ExecuteUpdateAsync(rows => rows
+        var updated = await QuerySet(context, set).ExecuteUpdateAsync(rows => rows
             .SetProperty(row => row.Title, name)
             .SetProperty(row => row.Draft, json)
-            .SetProperty(row => row.ChangedAt, work.Now)
-            .SetProperty(row => row.ChangedBy, work.User)
+            .SetProperty(row => row.ChangedAt, context.Now)
+            .SetProperty(row => row.ChangedBy, context.User)
             .SetProperty(row => row.IsInReview, false));
         return updated == 1 ? TeamOutcome.Succeeded : TeamOutcome.NotFound;
     }
 
     /// <summary>Parses and caches the team's questions, which is too slow for the transaction that publishes.</summary>
     internal Task PreloadQuestions(Guid user, Guid teamId, CancellationToken cancel) =>
-        authorizer.Read(user, teamId, TeamRight.Review, work => questionStore.ListPublished(work, cancel), cancel);
+        authorizer.Read(
+            user, teamId, TeamRight.Review, context => questionStore.ListPublished(context, cancel), cancel);
 
     /// <summary>Publishes the draft as the next version, unless it has errors.</summary>
-    internal async Task<SetCheck?> Publish(TeamContext work, Guid set)
+    internal async Task<SetCheck?> Publish(TeamContext context, Guid set)
     {
-        var draft = await BuildSnapshot(work, set, CancellationToken.None);
+        var draft = await BuildSnapshot(context, set, CancellationToken.None);
         if (draft is null or { Faults.IsEmpty: false })
         {
             return draft?.Check(version: null);
         }
 
-        await QuestionSnapshots.SaveAll(work.Db, [.. draft.Questions]);
-        var number = await AddVersion(work, set, draft.Set);
-        await work.WriteAuditEntry(TeamAction.PublishedSet, set, $"{number}");
+        await QuestionSnapshots.SaveAll(context.Db, [.. draft.Questions]);
+        var number = await AddVersion(context, set, draft.Set);
+        await context.WriteAuditEntry(TeamAction.PublishedSet, set, $"{number}");
         return draft.Check(number);
     }
 
     /// <summary>Saves the next version, whose questions already have snapshots, and returns its number.</summary>
-    internal static async Task<int> AddVersion(TeamContext work, Guid set, SetSnapshot snapshot)
+    internal static async Task<int> AddVersion(TeamContext context, Guid set, SetSnapshot snapshot)
     {
-        var last = await work.Db.SetVersions
+        var last = await context.Db.SetVersions
             .Where(version => version.SetId == set).MaxAsync(version => (int?)version.Number);
         var number = (last ?? 0) + 1;
-        work.Db.SetVersions.Add(new SetVersionRow
+        context.Db.SetVersions.Add(new SetVersionRow
         {
             SetId = set,
             Number = number,
             Frozen = snapshot.Serialize(),
-            PublishedAt = work.Now,
+            PublishedAt = context.Now,
         });
-        await QuerySet(work, set).ExecuteUpdateAsync(rows => rows.SetProperty(row => row.IsInReview, false));
-        await work.Db.SaveChangesAsync();
+        await QuerySet(context, set).ExecuteUpdateAsync(rows => rows.SetProperty(row => row.IsInReview, false));
+        await context.Db.SaveChangesAsync();
         return number;
     }
 
     /// <summary>Creates and publishes a set of bank questions. A refusal adds nothing.</summary>
-    internal async Task<TeamResult<Guid>> PublishNew(TeamContext work, SetDraft draft)
+    internal async Task<TeamResult<Guid>> PublishNew(TeamContext context, SetDraft draft)
     {
         if (!IsValidTitle(draft.Title))
         {
             return TeamOutcome.InvalidTitle;
         }
 
-        if (await SetReviews.AreRequired(work))
+        if (await SetReviews.AreRequired(context))
         {
             return TeamOutcome.ApprovalRequired;
         }
 
         var stages = bank.MockQuestions.Where(draft.Definition.HasFixedQuestion);
-        var reserved = await reservedPolicy.ListAllowed(work, bank, CancellationToken.None);
+        var reserved = await reservedPolicy.ListAllowed(context, bank, CancellationToken.None);
         var builder = SnapshotBuilder.Build(draft.Definition, [.. stages, .. bank.QuestionsWithRetired, .. reserved]);
         if (!builder.Faults.IsEmpty)
         {
             return TeamOutcome.SetHasErrors;
         }
 
-        var set = await Add(work, draft.Title, draft.Definition);
-        await Publish(work, set);
+        var set = await Add(context, draft.Title, draft.Definition);
+        await Publish(context, set);
         return set;
     }
 
     /// <summary>Returns the version that matches the draft, published now if necessary.</summary>
-    internal async Task<TeamResult<int>> EnsurePublished(TeamContext work, Guid set)
+    internal async Task<TeamResult<int>> EnsurePublished(TeamContext context, Guid set)
     {
-        var draft = await BuildSnapshot(work, set, CancellationToken.None);
+        var draft = await BuildSnapshot(context, set, CancellationToken.None);
         if (draft is null)
         {
             return TeamOutcome.NotFound;
@@ -281,25 +282,25 @@ public sealed class QuestionSets(
             return TeamOutcome.SetHasErrors;
         }
 
-        var latest = await work.Db.SetVersions
+        var latest = await context.Db.SetVersions
             .Where(version => version.SetId == set).OrderByDescending(version => version.Number).FirstOrDefaultAsync();
         if (latest?.Frozen == draft.Set.Serialize())
         {
             return latest.Number;
         }
 
-        if (await SetReviews.AreRequired(work))
+        if (await SetReviews.AreRequired(context))
         {
             return TeamOutcome.ApprovalRequired;
         }
 
-        var check = await Publish(work, set);
+        var check = await Publish(context, set);
         return check?.Version is { } number ? number : TeamOutcome.SetHasErrors;
     }
 
     /// <summary>Queries one of the team's sets.</summary>
-    internal static IQueryable<QuestionSetRow> QuerySet(TeamContext work, Guid set) =>
-        work.QuerySets().Where(row => row.Id == set);
+    internal static IQueryable<QuestionSetRow> QuerySet(TeamContext context, Guid set) =>
+        context.QuerySets().Where(row => row.Id == set);
 
     private static IQueryable<SetSummary> SelectSummaries(InterviewDb db, IQueryable<QuestionSetRow> rows) =>
         rows.Select(row => new SetSummary(
@@ -312,9 +313,9 @@ public sealed class QuestionSets(
     internal static SetDefinition ParseDraft(QuestionSetRow row) =>
         JsonSerializer.Deserialize<SetDefinition>(row.Draft)!;
 
-    internal async Task<SnapshotBuilder?> BuildSnapshot(TeamContext work, Guid set, CancellationToken cancel)
+    internal async Task<SnapshotBuilder?> BuildSnapshot(TeamContext context, Guid set, CancellationToken cancel)
     {
-        if (await QuerySet(work, set).SingleOrDefaultAsync(cancel) is not { } row)
+        if (await QuerySet(context, set).SingleOrDefaultAsync(cancel) is not { } row)
         {
             return null;
         }
@@ -322,8 +323,8 @@ public sealed class QuestionSets(
         // A draw never takes a stage of a mock interview, which needs more time than other questions.
         var draft = ParseDraft(row);
         var stages = bank.MockQuestions.Where(draft.HasFixedQuestion);
-        var reserved = await reservedPolicy.ListAllowed(work, bank, cancel);
-        var own = await questionStore.ListPublished(work, cancel);
+        var reserved = await reservedPolicy.ListAllowed(context, bank, cancel);
+        var own = await questionStore.ListPublished(context, cancel);
         return SnapshotBuilder.Build(draft, [.. own, .. stages, .. bank.QuestionsWithRetired, .. reserved]);
     }
 }

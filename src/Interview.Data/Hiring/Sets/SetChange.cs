@@ -15,7 +15,9 @@ public abstract record SetChange
         // Renaming a section doesn't count as moving its questions.
         var renamed = ListEntries(before).ConvertAll(entry => entry with
         {
-            Section = sections.Find(pair => pair.Before?.Title == entry.Section).After?.Title ?? entry.Section,
+            Section = sections.Where(pair => pair.Before?.Title == entry.Section)
+                .Select(pair => pair.After?.Title)
+                .FirstOrDefault() ?? entry.Section,
         });
         var removedGroups = DiffExclusionGroups(oldDefinition, without: newDefinition);
         var addedGroups = DiffExclusionGroups(newDefinition, without: oldDefinition);

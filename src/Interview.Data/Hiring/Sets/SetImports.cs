@@ -11,54 +11,56 @@ public sealed class SetImports(TeamAuthorizer authorizer)
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>The ID of the set.</returns>
     public Task<TeamResult<Guid>> Save(Guid user, Guid teamId, SetDraft imported, CancellationToken cancel = default) =>
-        authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Curate, async context =>
         {
             var set = new ImportedSet(imported);
-            return await FindRefusal(work, set) is { } refusal ? refusal : (await Save(work, set, questionCount: 0)).Id;
+            return await FindRefusal(context, set) is { } refusal
+                ? refusal
+                : (await Save(context, set, questionCount: 0)).Id;
         }, cancel);
 
-    internal static async Task<TeamOutcome?> FindRefusal(TeamContext work, ImportedSet set)
+    internal static async Task<TeamOutcome?> FindRefusal(TeamContext context, ImportedSet set)
     {
         if (!QuestionSets.IsValidTitle(set.Draft.Title))
         {
             return TeamOutcome.InvalidTitle;
         }
 
-        var isCurrent = set.Replaces is not { } old || Has(await Find(work, old.Id), old.Title, old.Draft);
+        var isCurrent = set.Replaces is not { } old || Has(await Find(context, old.Id), old.Title, old.Draft);
         return isCurrent ? null : TeamOutcome.EditConflict;
     }
 
-    internal static async Task<SavedSet> Save(TeamContext work, ImportedSet set, int questionCount)
+    internal static async Task<SavedSet> Save(TeamContext context, ImportedSet set, int questionCount)
     {
         var (title, definition) = set.Draft;
-        var id = set.Replaces?.Id ?? await QuestionSets.Add(work, title, definition);
-        if (set.Replaces is not null && !Has(await Find(work, id), title, definition))
+        var id = set.Replaces?.Id ?? await QuestionSets.Add(context, title, definition);
+        if (set.Replaces is not null && !Has(await Find(context, id), title, definition))
         {
-            await QuestionSets.Update(work, id, title, definition);
+            await QuestionSets.Update(context, id, title, definition);
         }
 
-        await work.WriteAuditEntry(TeamAction.ImportedSet, id, $"{questionCount}");
+        await context.WriteAuditEntry(TeamAction.ImportedSet, id, $"{questionCount}");
         return new SavedSet(id, set);
     }
 
     /// <summary>
     /// Whether a set is as its import left it, and an added one hasn't been used or sent for approval.
     /// </summary>
-    internal static async Task<bool> CanUndo(TeamContext work, SavedSet saved)
+    internal static async Task<bool> CanUndo(TeamContext context, SavedSet saved)
     {
-        var row = await Find(work, saved.Id);
+        var row = await Find(context, saved.Id);
         var isInUse = row is { IsInReview: true }
-            || await work.Db.SetVersions.AnyAsync(version => version.SetId == saved.Id);
+            || await context.Db.SetVersions.AnyAsync(version => version.SetId == saved.Id);
         return Has(row, saved.Set.Draft.Title, saved.Set.Draft.Definition)
             && (saved.Set.Replaces is not null || !isInUse);
     }
 
-    internal static Task Undo(TeamContext work, SavedSet saved) => saved.Set.Replaces is { } old
-        ? QuestionSets.Update(work, saved.Id, old.Title, old.Draft)
-        : QuestionSets.QuerySet(work, saved.Id).ExecuteDeleteAsync();
+    internal static Task Undo(TeamContext context, SavedSet saved) => saved.Set.Replaces is { } old
+        ? QuestionSets.Update(context, saved.Id, old.Title, old.Draft)
+        : QuestionSets.QuerySet(context, saved.Id).ExecuteDeleteAsync();
 
-    private static Task<QuestionSetRow?> Find(TeamContext work, Guid set) =>
-        QuestionSets.QuerySet(work, set).AsNoTracking().SingleOrDefaultAsync();
+    private static Task<QuestionSetRow?> Find(TeamContext context, Guid set) =>
+        QuestionSets.QuerySet(context, set).AsNoTracking().SingleOrDefaultAsync();
 
     private static bool Has(QuestionSetRow? row, string title, SetDefinition definition) =>
         row?.Title == title.Trim() && SetMerge.AreEqual(QuestionSets.ParseDraft(row), definition);

@@ -10,25 +10,25 @@ public sealed class SetLifecycle(TeamAuthorizer authorizer)
     /// <summary>Copies a set's rows, but not its candidates or approval. Both sets ask the same questions.</summary>
     public Task<TeamResult<Guid>> Duplicate(
         Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
-        authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Curate, async context =>
         {
-            if (await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync() is not { } row)
+            if (await QuestionSets.QuerySet(context, set).SingleOrDefaultAsync() is not { } row)
             {
                 return TeamOutcome.NotFound;
             }
 
             var title = $"{row.Title} (copy)";
             return await QuestionSets.Add(
-                work, QuestionSets.IsValidTitle(title) ? title : row.Title, QuestionSets.ParseDraft(row));
+                context, QuestionSets.IsValidTitle(title) ? title : row.Title, QuestionSets.ParseDraft(row));
         }, cancel);
 
     /// <summary>Archives or restores a set. Those who are already invited can take their test either way.</summary>
     public Task<TeamOutcome> SetArchived(
         Guid user, Guid teamId, Guid set, bool isArchived, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
-            await work.Lock();
-            var query = QuestionSets.QuerySet(work, set);
+            await context.Lock();
+            var query = QuestionSets.QuerySet(context, set);
             if (await query.SingleOrDefaultAsync() is not { } stored)
             {
                 return TeamOutcome.NotFound;
@@ -38,7 +38,7 @@ public sealed class SetLifecycle(TeamAuthorizer authorizer)
             {
                 await query.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.IsArchived, isArchived));
                 var action = isArchived ? TeamAction.ArchivedSet : TeamAction.RestoredSet;
-                await work.WriteAuditEntry(action, set, stored.Title);
+                await context.WriteAuditEntry(action, set, stored.Title);
             }
 
             return TeamOutcome.Succeeded;
@@ -46,21 +46,21 @@ public sealed class SetLifecycle(TeamAuthorizer authorizer)
 
     /// <summary>Deletes a set that has no test or interview. Its questions stay.</summary>
     public Task<TeamOutcome> Delete(Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
-            await work.Lock();
-            if (await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync() is not { } row)
+            await context.Lock();
+            if (await QuestionSets.QuerySet(context, set).SingleOrDefaultAsync() is not { } row)
             {
                 return TeamOutcome.NotFound;
             }
 
-            if (!await TryDeleteUnused(work.Db, set))
+            if (!await TryDeleteUnused(context.Db, set))
             {
                 return TeamOutcome.SetInUse;
             }
 
-            await DeletionLog.Add(work.Db, DeletionKind.QuestionSet, set, work.Now);
-            await work.WriteAuditEntry(TeamAction.DeletedSet, set, row.Title);
+            await DeletionLog.Add(context.Db, DeletionKind.QuestionSet, set, context.Now);
+            await context.WriteAuditEntry(TeamAction.DeletedSet, set, row.Title);
             return TeamOutcome.Succeeded;
         }, cancel);
 

@@ -8,11 +8,11 @@ public sealed class SetOverviews(TeamAuthorizer authorizer)
     /// <summary>Lists the sets, most recently edited first.</summary>
     public Task<IReadOnlyList<SetOverview>?> ListForTeam(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<SetOverview>>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyList<SetOverview>>(user, teamId, TeamRight.Read, async context =>
         {
-            var tests = work.QueryAllAssessments();
-            var interviews = work.QueryInterviews();
-            return await work.QuerySets()
+            var tests = context.QueryAllAssessments();
+            var interviews = context.QueryInterviews();
+            return await context.QuerySets()
                 .OrderByDescending(row => row.ChangedAt)
                 .Select(row => new SetOverview(row.Id, row.Title, QuestionSets.ParseDraft(row), row.ChangedAt)
                 {

@@ -11,16 +11,16 @@ public sealed class SetReviews(TeamAuthorizer authorizer, QuestionSets sets, Set
 {
     /// <summary>Returns the approval status of a set's draft, or null if the set isn't found.</summary>
     public Task<SetReview?> Find(Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
-        authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read(user, teamId, TeamRight.Read, async context =>
         {
-            var row = await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync(cancel);
+            var row = await QuestionSets.QuerySet(context, set).SingleOrDefaultAsync(cancel);
             if (row is null)
             {
                 return null;
             }
 
-            var canApprove = row.IsInReview && row.ChangedBy != user && work.Role.Allows(TeamRight.Review);
-            var events = await TeamQuestionEvents.List(work, set, cancel);
+            var canApprove = row.IsInReview && row.ChangedBy != user && context.Role.Allows(TeamRight.Review);
+            var events = await TeamQuestionEvents.List(context, set, cancel);
             return new SetReview(row.IsInReview, canApprove, HashForReview(row), [.. events]);
         }, cancel);
 
@@ -31,56 +31,56 @@ public sealed class SetReviews(TeamAuthorizer authorizer, QuestionSets sets, Set
     /// The hash of the draft that the member saw. The call fails if there's a newer draft.
     /// </param>
     /// <param name="step">
-    /// <see cref="TeamQuestionStep.Commented"/>, <see cref="TeamQuestionStep.SentBack"/>, or <see
-    /// cref="TeamQuestionStep.Published"/>.
+    /// <see cref="ReviewStep.Commented"/>, <see cref="ReviewStep.SentBack"/>, or <see
+    /// cref="ReviewStep.Published"/>.
     /// </param>
-    /// <param name="comment">The comment. Required only for <see cref="TeamQuestionStep.Commented"/>.</param>
+    /// <param name="comment">The comment. Required only for <see cref="ReviewStep.Commented"/>.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public async Task<TeamOutcome> ApplyStep(
         Guid user,
         Guid teamId,
         Guid set,
         string contentHash,
-        TeamQuestionStep step,
+        ReviewStep step,
         string comment,
         CancellationToken cancel = default)
     {
         SetUpdatePlan? plan = null;
-        if (step == TeamQuestionStep.Published)
+        if (step == ReviewStep.Published)
         {
             await sets.PreloadQuestions(user, teamId, cancel);
             plan = await authorizer.Read(
-                user, teamId, TeamRight.Review, work => planner.PlanRequested(work, set, cancel), cancel);
+                user, teamId, TeamRight.Review, context => planner.PlanRequested(context, set, cancel), cancel);
         }
 
-        return await authorizer.Write(user, teamId, TeamRight.Review, async work =>
+        return await authorizer.Write(user, teamId, TeamRight.Review, async context =>
         {
-            await Lock(work, set);
+            await Lock(context, set);
             if (TeamQuestionWorkflow.FindCommentRefusal(step, comment) is { } refusal)
             {
                 return refusal;
             }
 
-            if (await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync() is not { } stored)
+            if (await QuestionSets.QuerySet(context, set).SingleOrDefaultAsync() is not { } stored)
             {
                 return TeamOutcome.NotFound;
             }
 
             var isUnchanged = HashForReview(stored) == contentHash;
-            return isUnchanged ? await SaveStep(work, stored, step, comment, plan) : TeamOutcome.EditConflict;
+            return isUnchanged ? await SaveStep(context, stored, step, comment, plan) : TeamOutcome.EditConflict;
         }, cancel);
     }
 
     /// <summary>Determines whether the team requires a second person to approve its sets.</summary>
-    internal static Task<bool> AreRequired(TeamContext work) =>
-        work.Db.Teams.AnyAsync(row => row.Id == work.TeamId && row.ReviewsSets);
+    internal static Task<bool> AreRequired(TeamContext context) =>
+        context.Db.Teams.AnyAsync(row => row.Id == context.TeamId && row.ReviewsSets);
 
     /// <summary>Requests approval of a draft, at most once.</summary>
-    internal static async Task RequestApproval(TeamContext work, Guid set, SetUpdateRequest? update = null)
+    internal static async Task RequestApproval(TeamContext context, Guid set, SetUpdateRequest? update = null)
     {
-        var user = work.User;
+        var user = context.User;
         var json = update?.Serialize();
-        var updated = await QuestionSets.QuerySet(work, set)
+        var updated = await QuestionSets.QuerySet(context, set)
             .Where(row => !row.IsInReview || row.RequestedUpdate != json)
             .ExecuteUpdateAsync(rows => rows
                 .SetProperty(row => row.IsInReview, true)
@@ -88,8 +88,8 @@ public sealed class SetReviews(TeamAuthorizer authorizer, QuestionSets sets, Set
                 .SetProperty(row => row.ChangedBy, row => (Guid?)(row.ChangedBy ?? user)));
         if (updated == 1)
         {
-            var draft = await QuestionSets.QuerySet(work, set).Select(row => row.Draft).SingleAsync();
-            await TeamQuestionEvents.Add(work, set, LinkKey.Hash(draft), TeamQuestionStep.SentToReview, "");
+            var draft = await QuestionSets.QuerySet(context, set).Select(row => row.Draft).SingleAsync();
+            await TeamQuestionEvents.Add(context, set, LinkKey.Hash(draft), ReviewStep.SentToReview, "");
         }
     }
 
@@ -97,18 +97,18 @@ public sealed class SetReviews(TeamAuthorizer authorizer, QuestionSets sets, Set
     private static string HashForReview(QuestionSetRow row) => LinkKey.Hash(row.Draft + row.RequestedUpdate);
 
     /// <summary>Keeps another draft from being saved before this one is published.</summary>
-    private static async Task Lock(TeamContext work, Guid set)
+    private static async Task Lock(TeamContext context, Guid set)
     {
-        await work.Lock();
-        await QuestionSets.QuerySet(work, set)
+        await context.Lock();
+        await QuestionSets.QuerySet(context, set)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Title, row => row.Title));
     }
 
-    private async Task<TeamOutcome> Publish(TeamContext work, QuestionSetRow set, SetUpdatePlan? plan)
+    private async Task<TeamOutcome> Publish(TeamContext context, QuestionSetRow set, SetUpdatePlan? plan)
     {
-        if (set.RequestedUpdate is null || !await work.QueryOpenTests(set.Id).AnyAsync())
+        if (set.RequestedUpdate is null || !await context.QueryOpenTests(set.Id).AnyAsync())
         {
-            var check = await sets.Publish(work, set.Id);
+            var check = await sets.Publish(context, set.Id);
             return check?.Version is null ? TeamOutcome.SetHasErrors : TeamOutcome.Succeeded;
         }
 
@@ -117,36 +117,36 @@ public sealed class SetReviews(TeamAuthorizer authorizer, QuestionSets sets, Set
             return TeamOutcome.EditConflict;
         }
 
-        return (await planner.Commit(work, plan)).Outcome;
+        return (await planner.Commit(context, plan)).Outcome;
     }
 
     private async Task<TeamOutcome> SaveStep(
-        TeamContext work, QuestionSetRow set, TeamQuestionStep step, string comment, SetUpdatePlan? plan)
+        TeamContext context, QuestionSetRow set, ReviewStep step, string comment, SetUpdatePlan? plan)
     {
-        if (step == TeamQuestionStep.Published && set.ChangedBy == work.User)
+        if (step == ReviewStep.Published && set.ChangedBy == context.User)
         {
             return TeamOutcome.SelfApproval;
         }
 
         var state = set.IsInReview ? TeamQuestionState.InReview : TeamQuestionState.Draft;
-        if (step is not (TeamQuestionStep.Commented or TeamQuestionStep.SentBack or TeamQuestionStep.Published)
-            || TeamQuestionWorkflow.GetNextState(state, step, work.Role) is not { } next)
+        if (step is not (ReviewStep.Commented or ReviewStep.SentBack or ReviewStep.Published)
+            || TeamQuestionWorkflow.GetNextState(state, step, context.Role) is not { } next)
         {
             return TeamOutcome.StepNotAllowed;
         }
 
-        if (step == TeamQuestionStep.Published)
+        if (step == ReviewStep.Published)
         {
-            var outcome = await Publish(work, set, plan);
+            var outcome = await Publish(context, set, plan);
             if (outcome != TeamOutcome.Succeeded)
             {
                 return outcome;
             }
         }
 
-        await QuestionSets.QuerySet(work, set.Id)
+        await QuestionSets.QuerySet(context, set.Id)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.IsInReview, next == TeamQuestionState.InReview));
-        await TeamQuestionEvents.Add(work, set.Id, LinkKey.Hash(set.Draft), step, comment);
+        await TeamQuestionEvents.Add(context, set.Id, LinkKey.Hash(set.Draft), step, comment);
         return TeamOutcome.Succeeded;
     }
 }

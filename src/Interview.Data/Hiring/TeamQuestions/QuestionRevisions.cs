@@ -13,7 +13,7 @@ namespace Interview.Data.Hiring.TeamQuestions;
 public sealed class QuestionRevisions(QuestionSnapshots snapshots)
 {
     /// <summary>Revises the snapshots of these questions. Call it whenever a text is published.</summary>
-    internal async Task Save(TeamContext work, IEnumerable<Question> published)
+    internal async Task Save(TeamContext context, IEnumerable<Question> published)
     {
         var texts = published.ToDictionary(question => question.Id, StringComparer.Ordinal);
         if (texts.Count == 0)
@@ -22,9 +22,9 @@ public sealed class QuestionRevisions(QuestionSnapshots snapshots)
         }
 
         var ids = texts.Keys.ToList();
-        foreach (var snapshot in await work.Db.Contents.Where(row => ids.Contains(row.QuestionId)).ToListAsync())
+        foreach (var snapshot in await context.Db.Contents.Where(row => ids.Contains(row.QuestionId)).ToListAsync())
         {
-            await Revise(work, snapshot, texts[snapshot.QuestionId], previous: snapshot.RevisedSource);
+            await Revise(context, snapshot, texts[snapshot.QuestionId], previous: snapshot.RevisedSource);
         }
     }
 
@@ -32,11 +32,11 @@ public sealed class QuestionRevisions(QuestionSnapshots snapshots)
     /// Revises a question's snapshots while a member keeps typing. If they go on to change what's asked, the model
     /// answer that they typed first may belong to the new question, so it's taken back.
     /// </summary>
-    internal async Task ContinueEdit(TeamContext work, Question text)
+    internal async Task ContinueEdit(TeamContext context, Question text)
     {
-        foreach (var snapshot in await work.Db.Contents.Where(row => row.QuestionId == text.Id).ToListAsync())
+        foreach (var snapshot in await context.Db.Contents.Where(row => row.QuestionId == text.Id).ToListAsync())
         {
-            await Revise(work, snapshot, text, snapshot.PreviousRevisedSource);
+            await Revise(context, snapshot, text, snapshot.PreviousRevisedSource);
         }
     }
 
@@ -51,7 +51,7 @@ public sealed class QuestionRevisions(QuestionSnapshots snapshots)
         return question => revisions.GetValueOrDefault(question.ContentHash)?.DrawLike(question) ?? question;
     }
 
-    private async Task Revise(TeamContext work, ContentRow snapshot, Question text, string? previous)
+    private async Task Revise(TeamContext context, ContentRow snapshot, Question text, string? previous)
     {
         var source = previous;
         if (text.ContentHash == snapshot.Hash)
@@ -65,7 +65,7 @@ public sealed class QuestionRevisions(QuestionSnapshots snapshots)
 
         if (source != snapshot.RevisedSource || previous != snapshot.PreviousRevisedSource)
         {
-            await work.Db.Contents.Where(row => row.Hash == snapshot.Hash).ExecuteUpdateAsync(rows => rows
+            await context.Db.Contents.Where(row => row.Hash == snapshot.Hash).ExecuteUpdateAsync(rows => rows
                 .SetProperty(row => row.RevisedSource, source)
                 .SetProperty(row => row.PreviousRevisedSource, previous));
         }

@@ -27,4 +27,4 @@ public sealed record TeamQuestion(Question Question, TeamQuestionState State, Da
 /// <param name="ContentHash">The hash of the question text that the event refers to.</param>
 /// <param name="Comment">The member's comment; may be empty.</param>
 public sealed record TeamQuestionEvent(
-    DateTimeOffset At, string? By, TeamQuestionStep Step, string ContentHash, string Comment);
+    DateTimeOffset At, string? By, ReviewStep Step, string ContentHash, string Comment);

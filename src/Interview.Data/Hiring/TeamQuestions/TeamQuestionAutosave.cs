@@ -22,16 +22,16 @@ public sealed class TeamQuestionAutosave(
             return await authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
         }
 
-        return await authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        return await authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
-            var found = await FindUnchanged(work, question.Id, edit.Basis, question.Source);
+            var found = await FindUnchanged(context, question.Id, edit.Basis, question.Source);
             if (found.Value is not { } row)
             {
                 return found.Outcome;
             }
 
-            await SetIncompleteSource(work, row, source: null);
-            return await SaveText(work, row, edit);
+            await SetIncompleteSource(context, row, source: null);
+            return await SaveText(context, row, edit);
         }, cancel);
     }
 
@@ -39,23 +39,24 @@ public sealed class TeamQuestionAutosave(
     /// <param name="basis">The <see cref="TeamQuestion.LatestSource"/> that the member edited.</param>
     public Task<TeamOutcome> SaveIncomplete(
         Guid user, Guid teamId, string id, string basis, string source, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
-            var found = await FindUnchanged(work, id, basis, source);
+            var found = await FindUnchanged(context, id, basis, source);
             if (found.Value is { } row)
             {
-                await SetIncompleteSource(work, row, source == row.Source ? null : source);
+                await SetIncompleteSource(context, row, source == row.Source ? null : source);
             }
 
             return found.Outcome;
         }, cancel);
 
     private static async Task<TeamResult<OwnQuestionRow>> FindUnchanged(
-        TeamContext work, string id, string basis, string source)
+        TeamContext context, string id, string basis, string source)
     {
-        await work.Lock();
+        await context.Lock();
         var key = OwnQuestions.ParseKey(id);
-        var stored = await TeamQuestionStore.QueryRows(work).AsNoTracking().SingleOrDefaultAsync(row => row.Id == key);
+        var stored = await TeamQuestionStore.QueryRows(context).AsNoTracking()
+            .SingleOrDefaultAsync(row => row.Id == key);
         if (stored is null || stored.State == TeamQuestionState.Retired)
         {
             return TeamOutcome.NotFound;
@@ -65,36 +66,36 @@ public sealed class TeamQuestionAutosave(
         return latest == basis || latest == source ? stored : TeamOutcome.EditConflict;
     }
 
-    private static Task<int> SetIncompleteSource(TeamContext work, OwnQuestionRow stored, string? source) =>
-        TeamQuestionStore.QueryRows(work).Where(row => row.Id == stored.Id)
+    private static Task<int> SetIncompleteSource(TeamContext context, OwnQuestionRow stored, string? source) =>
+        TeamQuestionStore.QueryRows(context).Where(row => row.Id == stored.Id)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.IncompleteSource, source));
 
-    private async Task<TeamOutcome> SaveText(TeamContext work, OwnQuestionRow stored, AutosaveEdit edit)
+    private async Task<TeamOutcome> SaveText(TeamContext context, OwnQuestionRow stored, AutosaveEdit edit)
     {
-        if (stored.ContentHash == edit.Question.ContentHash || await TryContinueEdit(work, stored, edit))
+        if (stored.ContentHash == edit.Question.ContentHash || await TryContinueEdit(context, stored, edit))
         {
             return TeamOutcome.Succeeded;
         }
 
-        return await questionStore.SaveAndAudit(work, edit.Question);
+        return await questionStore.SaveAndAudit(context, edit.Question);
     }
 
     /// <summary>Extends the member's latest edit, if it's recent and nothing has happened to it since.</summary>
-    private async Task<bool> TryContinueEdit(TeamContext work, OwnQuestionRow stored, AutosaveEdit edit)
+    private async Task<bool> TryContinueEdit(TeamContext context, OwnQuestionRow stored, AutosaveEdit edit)
     {
         var question = edit.Question;
-        var events = work.Db.TeamQuestionEvents.Where(row => row.QuestionId == stored.Id);
+        var events = context.Db.TeamQuestionEvents.Where(row => row.QuestionId == stored.Id);
         var last = await events.OrderByDescending(row => row.Id).FirstOrDefaultAsync();
-        if (last is not { Step: TeamQuestionStep.Written, Comment: "" } || last.By != work.User
+        if (last is not { Step: ReviewStep.Written, Comment: "" } || last.By != context.User
             || last.At < edit.OpenedAt)
         {
             return false;
         }
 
-        var stateAfterEdit = await TeamQuestionStore.RequiresApproval(work)
+        var stateAfterEdit = await TeamQuestionStore.RequiresApproval(context)
             ? TeamQuestionState.Draft
             : TeamQuestionState.Published;
-        if (stored.State != stateAfterEdit || work.Now - last.At > HistoryInterval)
+        if (stored.State != stateAfterEdit || context.Now - last.At > HistoryInterval)
         {
             return false;
         }
@@ -103,13 +104,13 @@ public sealed class TeamQuestionAutosave(
             .ExecuteUpdateAsync(rows => rows
                 .SetProperty(row => row.ContentHash, question.ContentHash)
                 .SetProperty(row => row.Source, (string?)null));
-        await TeamQuestionStore.QueryRows(work).Where(row => row.Id == stored.Id).ExecuteUpdateAsync(rows => rows
+        await TeamQuestionStore.QueryRows(context).Where(row => row.Id == stored.Id).ExecuteUpdateAsync(rows => rows
             .SetProperty(row => row.Source, question.Source)
             .SetProperty(row => row.ContentHash, question.ContentHash)
-            .SetProperty(row => row.ChangedAt, work.Now));
+            .SetProperty(row => row.ChangedAt, context.Now));
         if (stateAfterEdit == TeamQuestionState.Published)
         {
-            await revisions.ContinueEdit(work, question);
+            await revisions.ContinueEdit(context, question);
         }
 
         return true;

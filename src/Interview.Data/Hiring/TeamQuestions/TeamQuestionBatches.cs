@@ -22,27 +22,31 @@ public sealed class TeamQuestionBatches(
         }
 
         return await authorizer.Write(
-            user, teamId, TeamRight.Curate, work => Save(work, edits, comment: ""), cancel);
+            user, teamId, TeamRight.Curate, context => Save(context, edits, comment: ""), cancel);
     }
 
     /// <summary>Retires questions, including drafts, unless one has changed since the member saw it.</summary>
     public Task<TeamOutcome> Retire(
         Guid user, Guid teamId, ImmutableArray<Question> questions, CancellationToken cancel = default) =>
         authorizer.Write(
-            user, teamId, TeamRight.Curate, work => SetState(work, questions, TeamQuestionState.Retired), cancel);
+            user, teamId, TeamRight.Curate, context => SetState(context, questions, TeamQuestionState.Retired), cancel);
 
     /// <summary>Publishes questions, including retired ones, unless the team requires approval.</summary>
     public Task<TeamOutcome> Publish(
         Guid user, Guid teamId, ImmutableArray<Question> questions, CancellationToken cancel = default) =>
         authorizer.Write(
-            user, teamId, TeamRight.Curate, work => SetState(work, questions, TeamQuestionState.Published), cancel);
+            user,
+            teamId,
+            TeamRight.Curate,
+            context => SetState(context, questions, TeamQuestionState.Published),
+            cancel);
 
     /// <summary>Saves edits, with a comment for each question's history.</summary>
     internal async Task<TeamResult<IReadOnlyList<string>>> Save(
-        TeamContext work, ImmutableArray<TeamQuestionEdit> edits, string comment)
+        TeamContext context, ImmutableArray<TeamQuestionEdit> edits, string comment)
     {
-        await work.Lock();
-        var rows = await TeamQuestionStore.QueryRows(work).Where(row => row.State != TeamQuestionState.Retired)
+        await context.Lock();
+        var rows = await TeamQuestionStore.QueryRows(context).Where(row => row.State != TeamQuestionState.Retired)
             .ToDictionaryAsync(row => OwnQuestions.FormatId(row.Id), StringComparer.Ordinal);
         var updates = edits.Where(edit => edit.Basis is not null).ToList();
         updates.RemoveAll(edit => GetStoredHash(edit) == edit.Question.ContentHash);
@@ -53,20 +57,20 @@ public sealed class TeamQuestionBatches(
 
         var updated = updates.ConvertAll(edit => edit.Question);
         var (added, idsByText) = DeduplicateNewQuestions(edits, rows, updated);
-        var outcome = await questionStore.Save(work, [.. updated, .. added], comment);
+        var outcome = await questionStore.Save(context, [.. updated, .. added], comment);
         if (outcome != TeamOutcome.Succeeded)
         {
             return outcome;
         }
 
-        if (!await TeamQuestionStore.RequiresApproval(work))
+        if (!await TeamQuestionStore.RequiresApproval(context))
         {
             foreach (var question in updated)
             {
-                Audit(work, TeamAction.PublishedItem, question);
+                Audit(context, TeamAction.PublishedItem, question);
             }
 
-            await work.Db.SaveChangesAsync();
+            await context.Db.SaveChangesAsync();
         }
 
         return new(outcome, [.. edits.Select(GetSavedId)]);
@@ -101,41 +105,41 @@ public sealed class TeamQuestionBatches(
     }
 
     private async Task<TeamOutcome> SetState(
-        TeamContext work, ImmutableArray<Question> questions, TeamQuestionState state)
+        TeamContext context, ImmutableArray<Question> questions, TeamQuestionState state)
     {
-        await work.Lock();
+        await context.Lock();
         var keys = questions.Select(question => OwnQuestions.ParseKey(question.Id) ?? Guid.Empty).ToList();
-        var query = TeamQuestionStore.QueryRows(work).Where(row => keys.Contains(row.Id));
+        var query = TeamQuestionStore.QueryRows(context).Where(row => keys.Contains(row.Id));
         var rows = await query.ToDictionaryAsync(row => OwnQuestions.FormatId(row.Id), StringComparer.Ordinal);
         if (questions.Any(question => rows.GetValueOrDefault(question.Id)?.ContentHash != question.ContentHash))
         {
             return rows.Count < keys.Count ? TeamOutcome.NotFound : TeamOutcome.EditConflict;
         }
 
-        if (state == TeamQuestionState.Published && await TeamQuestionStore.RequiresApproval(work))
+        if (state == TeamQuestionState.Published && await TeamQuestionStore.RequiresApproval(context))
         {
             return TeamOutcome.ApprovalRequired;
         }
 
-        var step = state == TeamQuestionState.Retired ? TeamQuestionStep.Retired : TeamQuestionStep.Published;
+        var step = state == TeamQuestionState.Retired ? ReviewStep.Retired : ReviewStep.Published;
         var action = state == TeamQuestionState.Retired ? TeamAction.RetiredItem : TeamAction.PublishedItem;
         foreach (var question in questions.Where(question => rows[question.Id].State != state))
         {
-            TeamQuestionEvents.AddUnsaved(work, rows[question.Id].Id, question.ContentHash, step, comment: "");
-            Audit(work, action, question);
+            TeamQuestionEvents.AddUnsaved(context, rows[question.Id].Id, question.ContentHash, step, comment: "");
+            Audit(context, action, question);
         }
 
         await query.ExecuteUpdateAsync(update => update.SetProperty(row => row.State, state));
         if (state == TeamQuestionState.Published)
         {
-            await questionStore.ReviseSnapshots(work, rows.Values);
+            await questionStore.ReviseSnapshots(context, rows.Values);
         }
 
-        await work.Db.SaveChangesAsync();
+        await context.Db.SaveChangesAsync();
         return TeamOutcome.Succeeded;
     }
 
-    private static void Audit(TeamContext work, TeamAction action, Question question) => work.AddAuditEntry(
+    private static void Audit(TeamContext context, TeamAction action, Question question) => context.AddAuditEntry(
         action, OwnQuestions.ParseKey(question.Id)!.Value, new AuditDetails { Detail = question.Title });
 }
 

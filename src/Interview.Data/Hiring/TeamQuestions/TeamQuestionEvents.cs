@@ -8,13 +8,13 @@ namespace Interview.Data.Hiring.TeamQuestions;
 internal static class TeamQuestionEvents
 {
     /// <summary>Lists the events in order.</summary>
-    public static Task<List<TeamQuestionEvent>> List(TeamContext work, Guid item, CancellationToken cancel) =>
-        work.Db.TeamQuestionEvents
-            .Where(row => row.QuestionId == item)
+    public static Task<List<TeamQuestionEvent>> List(TeamContext context, Guid questionId, CancellationToken cancel) =>
+        context.Db.TeamQuestionEvents
+            .Where(row => row.QuestionId == questionId)
             .OrderBy(row => row.Id)
             .Select(row => new TeamQuestionEvent(
                 row.At,
-                work.Db.Accounts
+                context.Db.Accounts
                     .Where(account => account.Id == row.By).Select(account => account.Email).FirstOrDefault(),
                 row.Step,
                 row.ContentHash,
@@ -22,34 +22,35 @@ internal static class TeamQuestionEvents
             .ToListAsync(cancel);
 
     /// <summary>Copies these questions' stored texts into their histories. Call it before replacing them.</summary>
-    public static Task<int> KeepTexts(TeamContext work, List<Guid> items)
+    public static Task<int> KeepTexts(TeamContext context, List<Guid> items)
     {
-        var questions = work.Db.OwnQuestions;
-        return work.Db.TeamQuestionEvents
-            .Where(row => items.Contains(row.QuestionId) && row.Step == TeamQuestionStep.Written && row.Source == null)
+        var questions = context.Db.OwnQuestions;
+        return context.Db.TeamQuestionEvents
+            .Where(row => items.Contains(row.QuestionId) && row.Step == ReviewStep.Written && row.Source == null)
             .Where(row => questions.Any(stored => stored.Id == row.QuestionId && stored.ContentHash == row.ContentHash))
             .ExecuteUpdateAsync(rows => rows.SetProperty(
                 row => row.Source, row => questions.First(stored => stored.Id == row.QuestionId).Source));
     }
 
-    /// <summary>Saves a member's action on an item, and queues its notifications.</summary>
-    public static async Task Add(TeamContext work, Guid item, string contentHash, TeamQuestionStep step, string comment)
+    /// <summary>Saves a member's action on an questionId, and queues its notifications.</summary>
+    public static async Task Add(
+        TeamContext context, Guid questionId, string contentHash, ReviewStep step, string comment)
     {
-        AddUnsaved(work, item, contentHash, step, comment);
-        await TeamNotifications.NotifyStep(work, item, step);
-        await work.Db.SaveChangesAsync();
+        AddUnsaved(context, questionId, contentHash, step, comment);
+        await TeamNotifications.NotifyStep(context, questionId, step);
+        await context.Db.SaveChangesAsync();
     }
 
     /// <summary>Records a member's action, to be saved with the rest of the change.</summary>
     public static void AddUnsaved(
-        TeamContext work, Guid item, string contentHash, TeamQuestionStep step, string comment) =>
-        work.Db.TeamQuestionEvents.Add(new TeamQuestionEventRow
+        TeamContext context, Guid questionId, string contentHash, ReviewStep step, string comment) =>
+        context.Db.TeamQuestionEvents.Add(new TeamQuestionEventRow
         {
-            QuestionId = item,
-            Id = Guid.CreateVersion7(work.Now),
-            TeamId = work.TeamId,
-            At = work.Now,
-            By = work.User,
+            QuestionId = questionId,
+            Id = Guid.CreateVersion7(context.Now),
+            TeamId = context.TeamId,
+            At = context.Now,
+            By = context.User,
             Step = step,
             ContentHash = contentHash,
             Comment = comment,

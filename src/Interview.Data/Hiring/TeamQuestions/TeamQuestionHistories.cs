@@ -10,10 +10,10 @@ public sealed class TeamQuestionHistories(TeamAuthorizer authorizer, OwnQuestion
     /// <remarks>Of those that were replaced before data format 8, only a test's or a reviewer's was kept.</remarks>
     public Task<IReadOnlyDictionary<string, string>?> ListTexts(
         Guid user, Guid teamId, string id, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyDictionary<string, string>?>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyDictionary<string, string>?>(user, teamId, TeamRight.Read, async context =>
         {
             var key = OwnQuestions.ParseKey(id);
-            var texts = await TeamQuestionStore.QueryRows(work).Where(row => row.Id == key)
+            var texts = await TeamQuestionStore.QueryRows(context).Where(row => row.Id == key)
                 .Select(row => new { Hash = row.ContentHash, row.Source })
                 .ToListAsync(cancel);
             if (texts.Count == 0)
@@ -21,10 +21,10 @@ public sealed class TeamQuestionHistories(TeamAuthorizer authorizer, OwnQuestion
                 return null;
             }
 
-            texts.AddRange(await work.Db.TeamQuestionEvents.Where(row => row.QuestionId == key && row.Source != null)
+            texts.AddRange(await context.Db.TeamQuestionEvents.Where(row => row.QuestionId == key && row.Source != null)
                 .Select(row => new { Hash = row.ContentHash, Source = row.Source! })
                 .ToListAsync(cancel));
-            texts.AddRange(await work.Db.Contents.Where(row => row.QuestionId == id)
+            texts.AddRange(await context.Db.Contents.Where(row => row.QuestionId == id)
                 .Select(row => new { row.Hash, row.Source })
                 .ToListAsync(cancel));
             return texts.DistinctBy(text => text.Hash, StringComparer.Ordinal)

@@ -35,7 +35,7 @@ public sealed class TeamQuestionImports(
 
         var comment = fileName is { Length: <= MaxFileNameLength } ? FileCommentPrefix + fileName : "";
         return await authorizer.Write(
-            user, teamId, TeamRight.Curate, work => Save(work, edits, importedSet, comment), cancel);
+            user, teamId, TeamRight.Curate, context => Save(context, edits, importedSet, comment), cancel);
     }
 
     /// <summary>
@@ -44,15 +44,16 @@ public sealed class TeamQuestionImports(
     /// <returns>The number of added questions that were retired instead, because they're already in use.</returns>
     public Task<TeamResult<int>> Undo(
         Guid user, Guid teamId, TeamQuestionImport import, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Curate, work => Undo(work, import), cancel);
+        authorizer.Write(user, teamId, TeamRight.Curate, context => Undo(context, import), cancel);
 
     /// <summary>Says where each of the team's questions came from, by its ID.</summary>
     public Task<IReadOnlyDictionary<string, TeamQuestionOrigin>?> ListOrigins(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyDictionary<string, TeamQuestionOrigin>>(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Read<IReadOnlyDictionary<string, TeamQuestionOrigin>>(
+            user, teamId, TeamRight.Curate, async context =>
         {
-            var events = await work.Db.TeamQuestionEvents
-                .Where(row => row.TeamId == teamId && row.Step == TeamQuestionStep.Written)
+            var events = await context.Db.TeamQuestionEvents
+                .Where(row => row.TeamId == teamId && row.Step == ReviewStep.Written)
                 .OrderBy(row => row.Id)
                 .Select(row => new { row.QuestionId, row.At, row.Comment })
                 .ToListAsync(cancel);
@@ -66,16 +67,16 @@ public sealed class TeamQuestionImports(
         comment.StartsWith(FileCommentPrefix, StringComparison.Ordinal) ? comment[FileCommentPrefix.Length..] : null;
 
     private async Task<TeamResult<TeamQuestionImport>> Save(
-        TeamContext work, ImmutableArray<TeamQuestionEdit> edits, ImportedSet? set, string comment)
+        TeamContext context, ImmutableArray<TeamQuestionEdit> edits, ImportedSet? set, string comment)
     {
-        await work.Lock();
-        if (set is not null && await SetImports.FindRefusal(work, set) is { } refusal)
+        await context.Lock();
+        if (set is not null && await SetImports.FindRefusal(context, set) is { } refusal)
         {
             return refusal;
         }
 
-        var previous = await TeamQuestionStore.QueryRows(work).AsNoTracking().ToDictionaryAsync(row => row.Id);
-        var saved = await batches.Save(work, edits, comment);
+        var previous = await TeamQuestionStore.QueryRows(context).AsNoTracking().ToDictionaryAsync(row => row.Id);
+        var saved = await batches.Save(context, edits, comment);
         if (saved.Value is not { } ids)
         {
             return saved.Outcome;
@@ -97,21 +98,21 @@ public sealed class TeamQuestionImports(
         var savedIds = edits.Zip(ids)
             .ToDictionary(pair => pair.First.Question.Id, pair => pair.Second, StringComparer.Ordinal);
         set = set?.MapQuestions(id => savedIds.GetValueOrDefault(id, id));
-        return new TeamQuestionImport(work.TeamId, ids, changes.ToImmutable())
+        return new TeamQuestionImport(context.TeamId, ids, changes.ToImmutable())
         {
-            Set = set is null ? null : await SetImports.Save(work, set, ids.Count),
+            Set = set is null ? null : await SetImports.Save(context, set, ids.Count),
         };
     }
 
-    private async Task<TeamResult<int>> Undo(TeamContext work, TeamQuestionImport import)
+    private async Task<TeamResult<int>> Undo(TeamContext context, TeamQuestionImport import)
     {
-        if (import.TeamId != work.TeamId)
+        if (import.TeamId != context.TeamId)
         {
             return TeamOutcome.NotFound;
         }
 
-        await work.Lock();
-        var rows = await TeamQuestionStore.QueryRows(work).AsNoTracking().ToDictionaryAsync(row => row.Id);
+        await context.Lock();
+        var rows = await TeamQuestionStore.QueryRows(context).AsNoTracking().ToDictionaryAsync(row => row.Id);
         if (import.Changes.Any(change => rows.GetValueOrDefault(change.Key)?.ContentHash != change.ContentHash))
         {
             return TeamOutcome.EditConflict;
@@ -124,30 +125,30 @@ public sealed class TeamQuestionImports(
 
         if (import.Set is { } set)
         {
-            if (!await SetImports.CanUndo(work, set))
+            if (!await SetImports.CanUndo(context, set))
             {
                 return TeamOutcome.EditConflict;
             }
 
-            await SetImports.Undo(work, set);
+            await SetImports.Undo(context, set);
         }
 
         var restored = import.Changes.Select(change => change.Previous).OfType<OwnQuestionRow>().ToList();
-        await TeamQuestionEvents.KeepTexts(work, restored.ConvertAll(row => row.Id));
+        await TeamQuestionEvents.KeepTexts(context, restored.ConvertAll(row => row.Id));
         foreach (var previous in restored)
         {
-            Restore(work, previous, isRetired: rows[previous.Id].State == TeamQuestionState.Retired);
+            Restore(context, previous, isRetired: rows[previous.Id].State == TeamQuestionState.Retired);
         }
 
-        await questionStore.ReviseSnapshots(work, restored.Where(row => row.State == TeamQuestionState.Published));
+        await questionStore.ReviseSnapshots(context, restored.Where(row => row.State == TeamQuestionState.Published));
         var added = import.Changes.Where(change => change.Previous is null).Select(change => rows[change.Key]).ToList();
-        var retiredCount = await Remove(work, added);
-        await work.WriteAuditEntry(TeamAction.UndidImport, work.TeamId, $"{import.Changes.Length}");
+        var retiredCount = await Remove(context, added);
+        await context.WriteAuditEntry(TeamAction.UndidImport, context.TeamId, $"{import.Changes.Length}");
         return retiredCount;
     }
 
     // The earlier text gets its earlier state back, so it doesn't need a second approval.
-    private static void Restore(TeamContext work, OwnQuestionRow previous, bool isRetired)
+    private static void Restore(TeamContext context, OwnQuestionRow previous, bool isRetired)
     {
         var row = new OwnQuestionRow
         {
@@ -156,40 +157,40 @@ public sealed class TeamQuestionImports(
             OwnerId = previous.OwnerId,
             Source = previous.Source,
             ContentHash = previous.ContentHash,
-            ChangedAt = work.Now,
+            ChangedAt = context.Now,
             State = isRetired ? TeamQuestionState.Retired : previous.State,
         };
-        work.Db.Entry(row).State = EntityState.Modified;
+        context.Db.Entry(row).State = EntityState.Modified;
         TeamQuestionEvents.AddUnsaved(
-            work, previous.Id, previous.ContentHash, TeamQuestionStep.Written, "Undid an import.");
+            context, previous.Id, previous.ContentHash, ReviewStep.Written, "Undid an import.");
     }
 
     /// <summary>Deletes questions, so that they can be imported again. Returns how many were retired instead.</summary>
-    private static async Task<int> Remove(TeamContext work, List<OwnQuestionRow> rows)
+    private static async Task<int> Remove(TeamContext context, List<OwnQuestionRow> rows)
     {
-        var used = await ListUsed(work, rows.ConvertAll(row => OwnQuestions.FormatId(row.Id)));
+        var used = await ListUsed(context, rows.ConvertAll(row => OwnQuestions.FormatId(row.Id)));
         var usedRows = rows.FindAll(row => used.Contains(OwnQuestions.FormatId(row.Id)));
         foreach (var row in usedRows)
         {
-            TeamQuestionEvents.AddUnsaved(work, row.Id, row.ContentHash, TeamQuestionStep.Retired, "Undid an import.");
+            TeamQuestionEvents.AddUnsaved(context, row.Id, row.ContentHash, ReviewStep.Retired, "Undid an import.");
         }
 
         var retired = usedRows.ConvertAll(row => row.Id);
         var deleted = rows.Select(row => row.Id).Except(retired).ToList();
-        await TeamQuestionStore.QueryRows(work).Where(row => retired.Contains(row.Id))
+        await TeamQuestionStore.QueryRows(context).Where(row => retired.Contains(row.Id))
             .ExecuteUpdateAsync(update => update.SetProperty(row => row.State, TeamQuestionState.Retired));
-        await TeamQuestionStore.QueryRows(work).Where(row => deleted.Contains(row.Id)).ExecuteDeleteAsync();
-        await work.Db.TeamQuestionEvents.Where(row => deleted.Contains(row.QuestionId)).ExecuteDeleteAsync();
+        await TeamQuestionStore.QueryRows(context).Where(row => deleted.Contains(row.Id)).ExecuteDeleteAsync();
+        await context.Db.TeamQuestionEvents.Where(row => deleted.Contains(row.QuestionId)).ExecuteDeleteAsync();
         return retired.Count;
     }
 
     // A question has a snapshot once it's been reviewed, asked, or published in a set.
-    private static async Task<HashSet<string>> ListUsed(TeamContext work, List<string> ids)
+    private static async Task<HashSet<string>> ListUsed(TeamContext context, List<string> ids)
     {
-        var snapshots = await work.Db.Contents
+        var snapshots = await context.Db.Contents
             .Where(row => ids.Contains(row.QuestionId)).Select(row => row.QuestionId).ToListAsync();
-        var drafts = await work.Db.QuestionSets
-            .Where(row => row.TeamId == work.TeamId).Select(row => row.Draft).ToListAsync();
+        var drafts = await context.Db.QuestionSets
+            .Where(row => row.TeamId == context.TeamId).Select(row => row.Draft).ToListAsync();
 
         // A draft is JSON, which has each of its questions' IDs in quotes.
         var used = drafts.SelectMany(draft => draft.Split('"')).ToHashSet(StringComparer.Ordinal);

@@ -19,24 +19,24 @@ public sealed class TeamQuestionStore(
     /// <summary>Lists a team's custom questions, oldest first.</summary>
     public Task<IReadOnlyList<TeamQuestion>?> ListForTeam(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<TeamQuestion>>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyList<TeamQuestion>>(user, teamId, TeamRight.Read, async context =>
         {
-            var rows = await QueryRows(work).OrderBy(row => row.Id).ToListAsync(cancel);
+            var rows = await QueryRows(context).OrderBy(row => row.Id).ToListAsync(cancel);
             return [.. rows.Select(ToTeamQuestion).OfType<TeamQuestion>()];
         }, cancel);
 
     /// <summary>Returns a team's question with its history, or null if not found.</summary>
     public Task<TeamQuestion?> Find(Guid user, Guid teamId, string id, CancellationToken cancel = default) =>
-        authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read(user, teamId, TeamRight.Read, async context =>
         {
             var key = OwnQuestions.ParseKey(id);
-            var found = await QueryRows(work).SingleOrDefaultAsync(row => row.Id == key, cancel);
+            var found = await QueryRows(context).SingleOrDefaultAsync(row => row.Id == key, cancel);
             if (found is null || ToTeamQuestion(found) is not { } teamQuestion)
             {
                 return null;
             }
 
-            return teamQuestion with { Events = [.. await TeamQuestionEvents.List(work, found.Id, cancel)] };
+            return teamQuestion with { Events = [.. await TeamQuestionEvents.List(context, found.Id, cancel)] };
         }, cancel);
 
     /// <summary>Creates or updates a question. A coding exercise must pass the judge's validation.</summary>
@@ -51,7 +51,7 @@ public sealed class TeamQuestionStore(
         }
 
         return await authorizer.Write(
-            user, teamId, TeamRight.Curate, work => SaveAndAudit(work, question), cancel);
+            user, teamId, TeamRight.Curate, context => SaveAndAudit(context, question), cancel);
     }
 
     /// <summary>Updates a question, unless it has changed since the member started editing.</summary>
@@ -66,17 +66,17 @@ public sealed class TeamQuestionStore(
             return await authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
         }
 
-        return await authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        return await authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
-            await work.Lock();
+            await context.Lock();
             var key = OwnQuestions.ParseKey(question.Id);
-            var stored = QueryRows(work).Where(row => row.Id == key);
+            var stored = QueryRows(context).Where(row => row.Id == key);
             if (!await stored.AnyAsync(row => row.ContentHash == basis))
             {
                 return await stored.AnyAsync() ? TeamOutcome.EditConflict : TeamOutcome.NotFound;
             }
 
-            return await SaveAndAudit(work, question);
+            return await SaveAndAudit(context, question);
         }, cancel);
     }
 
@@ -87,18 +87,18 @@ public sealed class TeamQuestionStore(
     /// <param name="contentHash">
     /// The hash of the version that the member saw. The call fails if there's a newer version.
     /// </param>
-    /// <param name="step">Any but <see cref="TeamQuestionStep.Written"/>.</param>
-    /// <param name="comment">The comment. Required only for <see cref="TeamQuestionStep.Commented"/>.</param>
+    /// <param name="step">Any but <see cref="ReviewStep.Written"/>.</param>
+    /// <param name="comment">The comment. Required only for <see cref="ReviewStep.Commented"/>.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<TeamOutcome> ApplyStep(
         Guid user,
         Guid teamId,
         string id,
         string contentHash,
-        TeamQuestionStep step,
+        ReviewStep step,
         string comment,
         CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Review, async work =>
+        authorizer.Write(user, teamId, TeamRight.Review, async context =>
         {
             if (TeamQuestionWorkflow.FindCommentRefusal(step, comment) is { } refusal)
             {
@@ -106,7 +106,7 @@ public sealed class TeamQuestionStore(
             }
 
             var key = OwnQuestions.ParseKey(id);
-            var item = await QueryRows(work).SingleOrDefaultAsync(row => row.Id == key);
+            var item = await QueryRows(context).SingleOrDefaultAsync(row => row.Id == key);
             if (item?.State is not { } state)
             {
                 return TeamOutcome.NotFound;
@@ -117,24 +117,24 @@ public sealed class TeamQuestionStore(
                 return TeamOutcome.EditConflict;
             }
 
-            var next = await GetNextState(work, item, state, step);
+            var next = await GetNextState(context, item, state, step);
             if (!next.Succeeded)
             {
                 return next.Outcome;
             }
 
-            return await SaveStep(work, item, step, next.Value, comment);
+            return await SaveStep(context, item, step, next.Value, comment);
         }, cancel);
 
     /// <summary>Publishes all drafts and questions in review, unless the team requires approval.</summary>
     /// <returns>The number of questions published.</returns>
     public Task<TeamResult<int>> PublishWaiting(Guid user, Guid teamId, CancellationToken cancel = default) =>
-        authorizer.Write<TeamResult<int>>(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write<TeamResult<int>>(user, teamId, TeamRight.Curate, async context =>
         {
-            await work.Lock();
-            var waiting = QueryRows(work)
+            await context.Lock();
+            var waiting = QueryRows(context)
                 .Where(row => row.State == TeamQuestionState.Draft || row.State == TeamQuestionState.InReview);
-            if (await RequiresApproval(work))
+            if (await RequiresApproval(context))
             {
                 return TeamOutcome.ApprovalRequired;
             }
@@ -147,13 +147,13 @@ public sealed class TeamQuestionStore(
             var items = await waiting.ToListAsync();
             foreach (var item in items)
             {
-                TeamQuestionEvents.AddUnsaved(work, item.Id, item.ContentHash, TeamQuestionStep.Published, comment: "");
+                TeamQuestionEvents.AddUnsaved(context, item.Id, item.ContentHash, ReviewStep.Published, comment: "");
             }
 
-            await ReviseSnapshots(work, items);
+            await ReviseSnapshots(context, items);
             var count = await waiting.ExecuteUpdateAsync(
                 rows => rows.SetProperty(row => row.State, TeamQuestionState.Published));
-            await work.WriteAuditEntry(TeamAction.PublishedWaitingItems, teamId, $"{count}");
+            await context.WriteAuditEntry(TeamAction.PublishedWaitingItems, teamId, $"{count}");
             return count;
         }, cancel);
 
@@ -161,7 +161,7 @@ public sealed class TeamQuestionStore(
     /// Saves all of these questions, or none. They're drafts if the team requires approval, and otherwise published.
     /// </summary>
     internal async Task<TeamOutcome> Save(
-        TeamContext work, IReadOnlyCollection<Question> questions, string comment = "")
+        TeamContext context, IReadOnlyCollection<Question> questions, string comment = "")
     {
         var byKey = questions.ToLookup(question => OwnQuestions.ParseKey(question.Id));
         if (byKey.Any(group => group.Key is null || group.Count() > 1))
@@ -169,20 +169,20 @@ public sealed class TeamQuestionStore(
             return TeamOutcome.InvalidQuestionId;
         }
 
-        await work.Lock();
+        await context.Lock();
         var keys = byKey.Select(group => group.Key!.Value).ToList();
-        var known = await QueryRows(work)
+        var known = await QueryRows(context)
             .Where(row => keys.Contains(row.Id))
             .Select(row => new { row.Id, row.ContentHash, row.State })
             .ToDictionaryAsync(row => row.Id);
         var added = keys.Where(key => !known.ContainsKey(key)).ToList();
-        if (await FindRefusal(work, keys, added) is { } refusal)
+        if (await FindRefusal(context, keys, added) is { } refusal)
         {
             return refusal;
         }
 
-        await TeamQuestionEvents.KeepTexts(work, [.. known.Keys]);
-        var state = await RequiresApproval(work) ? TeamQuestionState.Draft : TeamQuestionState.Published;
+        await TeamQuestionEvents.KeepTexts(context, [.. known.Keys]);
+        var state = await RequiresApproval(context) ? TeamQuestionState.Draft : TeamQuestionState.Published;
         foreach (var key in keys)
         {
             var question = byKey[key].Single();
@@ -190,28 +190,28 @@ public sealed class TeamQuestionStore(
             var isWaiting = stored?.State is TeamQuestionState.Draft or TeamQuestionState.InReview;
             if (stored?.ContentHash != question.ContentHash || (isWaiting && state == TeamQuestionState.Published))
             {
-                WriteRow(work, key, question, state, isNew: stored is null);
-                TeamQuestionEvents.AddUnsaved(work, key, question.ContentHash, TeamQuestionStep.Written, comment);
+                WriteRow(context, key, question, state, isNew: stored is null);
+                TeamQuestionEvents.AddUnsaved(context, key, question.ContentHash, ReviewStep.Written, comment);
             }
         }
 
-        await work.Db.SaveChangesAsync();
+        await context.Db.SaveChangesAsync();
         if (state == TeamQuestionState.Published)
         {
-            await revisions.Save(work, known.Keys.Select(key => byKey[key].Single()));
+            await revisions.Save(context, known.Keys.Select(key => byKey[key].Single()));
         }
 
         return TeamOutcome.Succeeded;
     }
 
     /// <summary>Calls <see cref="QuestionRevisions.Save"/> for the texts of rows that were just published.</summary>
-    internal Task ReviseSnapshots(TeamContext work, IEnumerable<OwnQuestionRow> rows) =>
-        revisions.Save(work, rows.Select(own.ToQuestion).OfType<Question>());
+    internal Task ReviseSnapshots(TeamContext context, IEnumerable<OwnQuestionRow> rows) =>
+        revisions.Save(context, rows.Select(own.ToQuestion).OfType<Question>());
 
     /// <summary>Returns the team's questions that new versions of its sets can use.</summary>
-    internal async Task<List<Question>> ListPublished(TeamContext work, CancellationToken cancel)
+    internal async Task<List<Question>> ListPublished(TeamContext context, CancellationToken cancel)
     {
-        var rows = await QueryRows(work)
+        var rows = await QueryRows(context)
             .Where(row => row.State == TeamQuestionState.Published && row.IncompleteSource == null)
             .OrderBy(row => row.Id)
             .ToListAsync(cancel);
@@ -219,105 +219,107 @@ public sealed class TeamQuestionStore(
     }
 
     /// <summary>Returns the current text of one of the team's questions, unless it's retired.</summary>
-    internal async Task<Question?> FindQuestion(TeamContext work, string id, CancellationToken cancel)
+    internal async Task<Question?> FindQuestion(TeamContext context, string id, CancellationToken cancel)
     {
         var key = OwnQuestions.ParseKey(id);
-        var found = await QueryRows(work)
+        var found = await QueryRows(context)
             .SingleOrDefaultAsync(row => row.Id == key && row.State != TeamQuestionState.Retired, cancel);
         return found is null ? null : own.ToQuestion(found);
     }
 
     /// <summary>Queries the team's questions. A viewer who is restricted to some assessments gets none.</summary>
-    internal static IQueryable<OwnQuestionRow> QueryRows(TeamContext work) => work.Db.OwnQuestions.Where(
-        row => work.VisibleAssessments == null && row.OwnerId == work.TeamId
+    internal static IQueryable<OwnQuestionRow> QueryRows(TeamContext context) => context.Db.OwnQuestions.Where(
+        row => context.VisibleAssessments == null && row.OwnerId == context.TeamId
             && row.OwnerKind == OwnerKind.Organization);
 
-    internal static Task<bool> RequiresApproval(TeamContext work) =>
-        work.Db.Teams.AnyAsync(row => row.Id == work.TeamId && !row.SkipsQuestionApproval);
+    internal static Task<bool> RequiresApproval(TeamContext context) =>
+        context.Db.Teams.AnyAsync(row => row.Id == context.TeamId && !row.SkipsQuestionApproval);
 
-    internal async Task<TeamOutcome> SaveAndAudit(TeamContext work, Question question)
+    internal async Task<TeamOutcome> SaveAndAudit(TeamContext context, Question question)
     {
         if (OwnQuestions.ParseKey(question.Id) is not { } key)
         {
             return TeamOutcome.InvalidQuestionId;
         }
 
-        var published = QueryRows(work).Where(
+        var published = QueryRows(context).Where(
             row =>
                 row.Id == key && row.ContentHash == question.ContentHash && row.State == TeamQuestionState.Published);
         var wasPublished = await published.AnyAsync();
-        var outcome = await Save(work, [question]);
+        var outcome = await Save(context, [question]);
         if (!wasPublished && await published.AnyAsync())
         {
-            await work.WriteAuditEntry(TeamAction.PublishedItem, key, question.Title);
+            await context.WriteAuditEntry(TeamAction.PublishedItem, key, question.Title);
         }
 
         return outcome;
     }
 
-    private static async Task<TeamOutcome?> FindRefusal(TeamContext work, List<Guid> keys, List<Guid> added)
+    private static async Task<TeamOutcome?> FindRefusal(TeamContext context, List<Guid> keys, List<Guid> added)
     {
         // An ID that belongs to another owner must look like any other missing question.
-        if (added.Count > 0 && await work.Db.OwnQuestions.AnyAsync(row => added.Contains(row.Id)))
+        if (added.Count > 0 && await context.Db.OwnQuestions.AnyAsync(row => added.Contains(row.Id)))
         {
             return TeamOutcome.NotFound;
         }
 
-        if (added.Count > 0 && await QueryRows(work).CountAsync() + added.Count > OwnQuestions.MaxQuestions)
+        if (added.Count > 0 && await QueryRows(context).CountAsync() + added.Count > OwnQuestions.MaxQuestions)
         {
             return TeamOutcome.TooManyQuestions;
         }
 
-        var isIncomplete = await QueryRows(work).AnyAsync(row => keys.Contains(row.Id) && row.IncompleteSource != null);
+        var isIncomplete = await QueryRows(context)
+            .AnyAsync(row => keys.Contains(row.Id) && row.IncompleteSource != null);
         return isIncomplete ? TeamOutcome.QuestionIncomplete : null;
     }
 
     private static async Task<TeamResult<TeamQuestionState>> GetNextState(
-        TeamContext work, OwnQuestionRow row, TeamQuestionState state, TeamQuestionStep step)
+        TeamContext context, OwnQuestionRow row, TeamQuestionState state, ReviewStep step)
     {
-        var requiresApproval = await RequiresApproval(work);
-        if (requiresApproval && step == TeamQuestionStep.Published && await IsAuthor(work, row))
+        var requiresApproval = await RequiresApproval(context);
+        if (requiresApproval && step == ReviewStep.Published && await IsAuthor(context, row))
         {
             return TeamOutcome.SelfApproval;
         }
 
         var next = requiresApproval
-            ? TeamQuestionWorkflow.GetNextState(state, step, work.Role)
-            : TeamQuestionWorkflow.GetNextStateWithoutApproval(state, step, work.Role);
+            ? TeamQuestionWorkflow.GetNextState(state, step, context.Role)
+            : TeamQuestionWorkflow.GetNextStateWithoutApproval(state, step, context.Role);
         return next is null ? TeamOutcome.StepNotAllowed : next.Value;
     }
 
-    private static Task<bool> IsAuthor(TeamContext work, OwnQuestionRow row) => work.Db.TeamQuestionEvents.AnyAsync(
+    private static Task<bool> IsAuthor(TeamContext context, OwnQuestionRow row) =>
+        context.Db.TeamQuestionEvents.AnyAsync(
         eventRow => eventRow.QuestionId == row.Id
             && eventRow.ContentHash == row.ContentHash
-            && eventRow.Step == TeamQuestionStep.Written
-            && eventRow.By == work.User);
+            && eventRow.Step == ReviewStep.Written
+            && eventRow.By == context.User);
 
-    private static void WriteRow(TeamContext work, Guid key, Question question, TeamQuestionState state, bool isNew)
+    private static void WriteRow(TeamContext context, Guid key, Question question, TeamQuestionState state, bool isNew)
     {
         var row = new OwnQuestionRow
         {
             Id = key,
             OwnerKind = OwnerKind.Organization,
-            OwnerId = work.TeamId,
+            OwnerId = context.TeamId,
             Source = question.Source,
             ContentHash = question.ContentHash,
-            ChangedAt = work.Now,
+            ChangedAt = context.Now,
             State = state,
         };
-        work.Db.Entry(row).State = isNew ? EntityState.Added : EntityState.Modified;
+        context.Db.Entry(row).State = isNew ? EntityState.Added : EntityState.Modified;
     }
 
     private async Task<TeamOutcome> SaveStep(
-        TeamContext work, OwnQuestionRow item, TeamQuestionStep step, TeamQuestionState next, string comment)
+        TeamContext context, OwnQuestionRow item, ReviewStep step, TeamQuestionState next, string comment)
     {
-        if (step == TeamQuestionStep.SentToReview && own.ToQuestion(item) is { } question)
+        if (step == ReviewStep.SentToReview && own.ToQuestion(item) is { } question)
         {
-            await QuestionSnapshots.Save(work.Db, question);
+            await QuestionSnapshots.Save(context.Db, question);
         }
 
         // If another member applied a step concurrently, theirs wins.
-        var updated = await QueryRows(work)
+        var updated = await QueryRows(context)
             .Where(row => row.Id == item.Id && row.ContentHash == item.ContentHash && row.State == item.State)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.State, next));
         if (updated == 0)
@@ -325,16 +327,16 @@ public sealed class TeamQuestionStore(
             return TeamOutcome.EditConflict;
         }
 
-        await TeamQuestionEvents.Add(work, item.Id, item.ContentHash, step, comment);
-        if (step == TeamQuestionStep.Published)
+        await TeamQuestionEvents.Add(context, item.Id, item.ContentHash, step, comment);
+        if (step == ReviewStep.Published)
         {
-            await ReviseSnapshots(work, [item]);
+            await ReviseSnapshots(context, [item]);
         }
 
-        if (step is TeamQuestionStep.Published or TeamQuestionStep.Retired)
+        if (step is ReviewStep.Published or ReviewStep.Retired)
         {
-            var action = step == TeamQuestionStep.Published ? TeamAction.PublishedItem : TeamAction.RetiredItem;
-            await work.WriteAuditEntry(action, item.Id, ToTeamQuestion(item)?.Question.Title ?? "");
+            var action = step == ReviewStep.Published ? TeamAction.PublishedItem : TeamAction.RetiredItem;
+            await context.WriteAuditEntry(action, item.Id, ToTeamQuestion(item)?.Question.Title ?? "");
         }
 
         return TeamOutcome.Succeeded;

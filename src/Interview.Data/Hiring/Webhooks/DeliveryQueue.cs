@@ -50,13 +50,13 @@ public sealed class DeliveryQueue(
         }
 
         return await transactions.Run(
-            async work =>
+            async context =>
             {
                 var taken = new List<DueDelivery>();
                 foreach (var item in due)
                 {
                     // If two senders race, only one updates the row.
-                    var updated = await work.Deliveries
+                    var updated = await context.Deliveries
                         .Where(row => row.Id == item.Delivery.Id && row.DueAt == item.DueAt)
                         .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DueAt, now + LeaseDuration));
                     if (updated == 1)

@@ -29,15 +29,16 @@ public sealed class FinalResultPublisher(
     internal static readonly DateTimeOffset PossiblyPublished = DateTimeOffset.UnixEpoch;
 
     /// <summary>Records that any of an assessment's results may have changed.</summary>
-    internal static Task FlagAssessment(TeamContext work, Guid assessment) =>
-        Flag(work, work.Db.Candidates.Where(row => row.AssessmentId == assessment));
+    internal static Task FlagAssessment(TeamContext context, Guid assessment) =>
+        Flag(context, context.Db.Candidates.Where(row => row.AssessmentId == assessment));
 
     /// <summary>Records that an assessment's groups may have changed, although no score has.</summary>
-    internal static Task FlagGroups(TeamContext work, Guid assessment) =>
-        Flag(work, work.Db.Candidates.Where(row => row.AssessmentId == assessment && row.Tracker != null));
+    internal static Task FlagGroups(TeamContext context, Guid assessment) =>
+        Flag(context, context.Db.Candidates.Where(row => row.AssessmentId == assessment && row.Tracker != null));
 
     /// <summary>Records that a candidate's result may have changed.</summary>
-    internal static Task FlagCandidate(TeamContext work, Guid candidate) => Flag(work, work.QueryCandidate(candidate));
+    internal static Task FlagCandidate(TeamContext context, Guid candidate) =>
+        Flag(context, context.QueryCandidate(candidate));
 
     /// <summary>Compares the flagged results with what was last published.</summary>
     internal async Task PublishChanges(CancellationToken cancel)
@@ -60,8 +61,8 @@ public sealed class FinalResultPublisher(
         }
     }
 
-    private static Task<int> Flag(TeamContext work, IQueryable<CandidateRow> candidates) =>
-        InvitationStore.SetResultDue(candidates.Where(row => row.IsFinished), work.Now);
+    private static Task<int> Flag(TeamContext context, IQueryable<CandidateRow> candidates) =>
+        InvitationStore.SetResultDue(candidates.Where(row => row.IsFinished), context.Now);
 
     private async Task PublishChanges(
         Guid assessment, Dictionary<Guid, DateTimeOffset?> flags, CancellationToken cancel)

@@ -23,7 +23,7 @@ public sealed class InvitationStatusPublisher(
             .ToListAsync(cancel);
         foreach (var id in changed)
         {
-            await WorkItem.Run(log, id, () => transactions.Run(work => Publish(work, id), cancel), cancel);
+            await WorkItem.Run(log, id, () => transactions.Run(context => Publish(context, id), cancel), cancel);
         }
     }
 

@@ -25,8 +25,8 @@ public sealed class TrackedGroups(IDbContextFactory<InterviewDb> contexts, Cohor
         }
 
         var assessment = await db.Assessments.SingleAsync(row => row.Id == assessmentId, cancel);
-        var work = new TeamContext(db, Guid.Empty, assessment.TeamId, TeamRole.Viewer, time.GetNow());
-        var cohort = await cohorts.Load(work, assessment, cancel);
+        var context = new TeamContext(db, Guid.Empty, assessment.TeamId, TeamRole.Viewer, time.GetNow());
+        var cohort = await cohorts.Load(context, assessment, cancel);
         foreach (var candidate in tracked)
         {
             if (cohort.Find(candidate.SessionId!.Value) is not { IsFinal: true } attempt)

@@ -23,14 +23,14 @@ public sealed class WebhookEndpoints(TeamAuthorizer authorizer)
     /// <summary>Adds a webhook endpoint.</summary>
     public Task<TeamResult<NewWebhook>> Add(
         Guid user, Guid teamId, string address, CancellationToken cancel = default) =>
-        authorizer.Write<TeamResult<NewWebhook>>(user, teamId, TeamRight.Manage, async work =>
+        authorizer.Write<TeamResult<NewWebhook>>(user, teamId, TeamRight.Manage, async context =>
         {
             if (address.Length > MaxUrlLength || !Uri.IsWellFormedUriString(address, UriKind.Absolute))
             {
                 return TeamOutcome.InvalidUrl;
             }
 
-            if (await QueryWebhooks(work).CountAsync() >= MaxEndpoints)
+            if (await QueryWebhooks(context).CountAsync() >= MaxEndpoints)
             {
                 return TeamOutcome.TooManyWebhooks;
             }
@@ -38,37 +38,37 @@ public sealed class WebhookEndpoints(TeamAuthorizer authorizer)
             var secret = SecretPrefix + Convert.ToBase64String(RandomNumberGenerator.GetBytes(SecretBytes));
             var row = new WebhookRow
             {
-                Id = Guid.CreateVersion7(work.Now),
+                Id = Guid.CreateVersion7(context.Now),
                 TeamId = teamId,
                 Address = address,
                 Secret = secret,
-                CreatedAt = work.Now,
+                CreatedAt = context.Now,
             };
-            work.Db.Webhooks.Add(row);
-            await work.WriteAuditEntry(TeamAction.AddedWebhook, row.Id, new Uri(address).Host);
+            context.Db.Webhooks.Add(row);
+            await context.WriteAuditEntry(TeamAction.AddedWebhook, row.Id, new Uri(address).Host);
             return new NewWebhook(row.Id, secret);
         }, cancel);
 
     /// <summary>Lists a team's webhook endpoints, oldest first.</summary>
     public Task<IReadOnlyList<Webhook>?> ListForTeam(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<Webhook>>(user, teamId, TeamRight.Manage, async work =>
-            await QueryWebhooks(work)
+        authorizer.Read<IReadOnlyList<Webhook>>(user, teamId, TeamRight.Manage, async context =>
+            await QueryWebhooks(context)
                 .OrderBy(row => row.Id)
                 .Select(row => new Webhook(row.Id, row.Address, row.CreatedAt))
                 .ToListAsync(cancel), cancel);
 
     /// <summary>Deletes a webhook endpoint, along with its past and pending deliveries.</summary>
     public Task<TeamOutcome> Remove(Guid user, Guid teamId, Guid webhook, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Manage, work => Remove(work, webhook), cancel);
+        authorizer.Write(user, teamId, TeamRight.Manage, context => Remove(context, webhook), cancel);
 
     /// <summary>Lists the most recent deliveries across a team's endpoints, newest first.</summary>
     public Task<IReadOnlyList<Delivery>?> ListDeliveries(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<Delivery>>(user, teamId, TeamRight.Manage, async work =>
-            await work.Db.Deliveries
+        authorizer.Read<IReadOnlyList<Delivery>>(user, teamId, TeamRight.Manage, async context =>
+            await context.Db.Deliveries
                 .Join(
-                    QueryWithTrackers(work),
+                    QueryWithTrackers(context),
                     row => row.WebhookId,
                     webhook => webhook.Id,
                     (row, webhook) => new { row, webhook })
@@ -88,13 +88,13 @@ public sealed class WebhookEndpoints(TeamAuthorizer authorizer)
     /// <summary>Requeues a delivery with its retry count reset, even if it was already delivered.</summary>
     public Task<TeamOutcome> SendAgain(
         Guid user, Guid teamId, Guid delivery, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Manage, async work =>
+        authorizer.Write(user, teamId, TeamRight.Manage, async context =>
         {
-            var webhookIds = QueryWithTrackers(work).Select(webhook => webhook.Id);
-            var updated = await work.Db.Deliveries
+            var webhookIds = QueryWithTrackers(context).Select(webhook => webhook.Id);
+            var updated = await context.Db.Deliveries
                 .Where(row => row.Id == delivery && webhookIds.Contains(row.WebhookId))
                 .ExecuteUpdateAsync(rows => rows
-                    .SetProperty(row => row.DueAt, work.Now)
+                    .SetProperty(row => row.DueAt, context.Now)
                     .SetProperty(row => row.Tries, 0)
                     .SetProperty(row => row.DeliveredAt, (DateTimeOffset?)null));
             return updated == 1 ? TeamOutcome.Succeeded : TeamOutcome.NotFound;
@@ -102,42 +102,42 @@ public sealed class WebhookEndpoints(TeamAuthorizer authorizer)
 
     /// <summary>Creates a test delivery with no candidate data. The caller sends it and records the outcome.</summary>
     public Task<DueDelivery?> Test(Guid user, Guid teamId, Guid webhook, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Manage, async work =>
+        authorizer.Write(user, teamId, TeamRight.Manage, async context =>
         {
-            if (await QueryWebhooks(work).SingleOrDefaultAsync(row => row.Id == webhook) is not { } found)
+            if (await QueryWebhooks(context).SingleOrDefaultAsync(row => row.Id == webhook) is not { } found)
             {
                 return null;
             }
 
             var test =
-                WebhookEvents.CreateDelivery(webhook, WebhookEvents.Test, new WebhookData(), work.Now, due: null);
-            work.Db.Deliveries.Add(test);
-            await work.Db.SaveChangesAsync();
+                WebhookEvents.CreateDelivery(webhook, WebhookEvents.Test, new WebhookData(), context.Now, due: null);
+            context.Db.Deliveries.Add(test);
+            await context.Db.SaveChangesAsync();
             return new DueDelivery(test.Id, found.Address, found.Secret, test.Body);
         }, cancel);
 
-    internal static async Task<TeamOutcome> Remove(TeamContext work, Guid webhook)
+    internal static async Task<TeamOutcome> Remove(TeamContext context, Guid webhook)
     {
-        if (await QueryWebhooks(work).SingleOrDefaultAsync(row => row.Id == webhook) is not { } found)
+        if (await QueryWebhooks(context).SingleOrDefaultAsync(row => row.Id == webhook) is not { } found)
         {
             return TeamOutcome.NotFound;
         }
 
-        var deleted = await QueryWebhooks(work).Where(row => row.Id == webhook).ExecuteDeleteAsync();
+        var deleted = await QueryWebhooks(context).Where(row => row.Id == webhook).ExecuteDeleteAsync();
         if (deleted == 0)
         {
             return TeamOutcome.NotFound;
         }
 
-        await DeletionLog.Add(work.Db, DeletionKind.Webhook, webhook, work.Now);
-        await work.WriteAuditEntry(TeamAction.RemovedWebhook, webhook, new Uri(found.Address).Host);
+        await DeletionLog.Add(context.Db, DeletionKind.Webhook, webhook, context.Now);
+        await context.WriteAuditEntry(TeamAction.RemovedWebhook, webhook, new Uri(found.Address).Host);
         return TeamOutcome.Succeeded;
     }
 
-    internal static IQueryable<WebhookRow> QueryWebhooks(TeamContext work) =>
-        QueryWithTrackers(work).Where(row => row.Tracker == null);
+    internal static IQueryable<WebhookRow> QueryWebhooks(TeamContext context) =>
+        QueryWithTrackers(context).Where(row => row.Tracker == null);
 
     /// <summary>Queries the team's webhook endpoints and applicant tracking systems.</summary>
-    internal static IQueryable<WebhookRow> QueryWithTrackers(TeamContext work) =>
-        work.Db.Webhooks.Where(row => row.TeamId == work.TeamId);
+    internal static IQueryable<WebhookRow> QueryWithTrackers(TeamContext context) =>
+        context.Db.Webhooks.Where(row => row.TeamId == context.TeamId);
 }

@@ -47,7 +47,7 @@ internal static class WebhookEvents
 
     /// <summary>Publishes the decision on a test or on one of its interviews, and the latest of them all.</summary>
     public static Task PublishDecision(
-        TeamContext work, CandidateRow test, Decision decision, Guid? interview, Decision latest)
+        TeamContext context, CandidateRow test, Decision decision, Guid? interview, Decision latest)
     {
         var data = ToEventData(test) with
         {
@@ -55,7 +55,7 @@ internal static class WebhookEvents
             InterviewId = interview,
             LatestDecision = $"{latest}".ToLowerInvariant(),
         };
-        return Publish(work.Db, CandidateDecided, test, data, work.Now);
+        return Publish(context.Db, CandidateDecided, test, data, context.Now);
     }
 
     /// <summary>Publishes the new statuses of an assessment's invitations.</summary>

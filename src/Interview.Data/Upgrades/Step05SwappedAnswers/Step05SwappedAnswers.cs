@@ -37,8 +37,8 @@ internal sealed class Step05SwappedAnswers(
             .ToListAsync(cancel);
         foreach (var test in tests)
         {
-            var work = new TeamContext(db, Guid.Empty, test.TeamId, TeamRole.Owner, time.GetNow());
-            await Conversion.Run(db, log, test.Id, () => Repair(work, test.Id, cancel), cancel);
+            var context = new TeamContext(db, Guid.Empty, test.TeamId, TeamRole.Owner, time.GetNow());
+            await Conversion.Run(db, log, test.Id, () => Repair(context, test.Id, cancel), cancel);
         }
     }
 
@@ -104,10 +104,10 @@ internal sealed class Step05SwappedAnswers(
     }
 
     private static async Task ReopenDecisions(
-        TeamContext work, Format8Test before, Format8Test after, CancellationToken cancel)
+        TeamContext context, Format8Test before, Format8Test after, CancellationToken cancel)
     {
         var test = before.Stored.Assessment;
-        var estimates = await StoredEstimates.Load(work.Db, test.Id, cancel);
+        var estimates = await StoredEstimates.Load(context.Db, test.Id, cancel);
         var cohort = new Cohort(previous: null, ImmutableHashSet<Guid>.Empty, before.Convert(), estimates);
         var changes = ComparableUpdate.Compare(cohort, after.Convert()).Changes;
         if (changes.IsEmpty)
@@ -115,41 +115,41 @@ internal sealed class Step05SwappedAnswers(
             return;
         }
 
-        await ReopenedDecisions.Reopen(work, changes, Guid.CreateVersion7(work.Now), RepairedReason);
-        await FinalResultPublisher.FlagAssessment(work, test.Id);
+        await ReopenedDecisions.Reopen(context, changes, Guid.CreateVersion7(context.Now), RepairedReason);
+        await FinalResultPublisher.FlagAssessment(context, test.Id);
         var details = new AuditDetails
         {
             Detail = $"{EditEffect.Rescored}",
             Reason = RepairedReason,
             Affected = changes.Length,
         };
-        await work.WriteAuditEntry(TeamAction.UpdatedTest, test.Id, details);
+        await context.WriteAuditEntry(TeamAction.UpdatedTest, test.Id, details);
     }
 
-    private async Task Repair(TeamContext work, Guid id, CancellationToken cancel)
+    private async Task Repair(TeamContext context, Guid id, CancellationToken cancel)
     {
-        await work.Lock();
-        var test = await work.QueryAssessment(id).SingleAsync(cancel);
+        await context.Lock();
+        var test = await context.QueryAssessment(id).SingleAsync(cancel);
         if (Format8Map.Of(test).Texts.All(text => text.IsVerified))
         {
             return;
         }
 
-        var finished = GradedAttempts.QueryFinishedIds(work.Db, id, work.Now);
-        var before = await Format8Test.Load(work.Db, snapshots, test, finished, cancel);
+        var finished = GradedAttempts.QueryFinishedIds(context.Db, id, context.Now);
+        var before = await Format8Test.Load(context.Db, snapshots, test, finished, cancel);
         var after = before with { Questions = [.. before.Questions.Select(RepairQuestion)] };
         var map = before.Map;
         foreach (var (stored, repaired) in before.Questions.Zip(after.Questions))
         {
-            await after.SaveCorrections(work.Db, repaired, cancel);
+            await after.SaveCorrections(context.Db, repaired, cancel);
             foreach (var (storedUpdate, repairedUpdate) in stored.Updates.Zip(repaired.Updates))
             {
                 map = map with { Texts = map.Texts.Replace(storedUpdate.Entry, repairedUpdate.Entry) };
             }
         }
 
-        await SetUpdateWriter.SaveTest(work, test with { VersionMap = map.Serialize() });
-        await work.Db.SaveChangesAsync(cancel);
-        await ReopenDecisions(work, before, after, cancel);
+        await SetUpdateWriter.SaveTest(context, test with { VersionMap = map.Serialize() });
+        await context.Db.SaveChangesAsync(cancel);
+        await ReopenDecisions(context, before, after, cancel);
     }
 }

@@ -23,7 +23,7 @@ internal sealed partial class LegacySnapshots(QuestionBank bank, string shippedF
     /// <summary>The snapshot for a mock's slug or an exercise's id, or null if its text is unknown.</summary>
     public string? Find(string id)
     {
-        // A coding mock stores the verdict of each attempt, so the current exercise is enough.
+        // A timed exercise stores the verdict of each attempt, so the current exercise is enough.
         if (bank.Find(id) is { } exercise)
         {
             return exercise.Source;

@@ -42,7 +42,7 @@ internal sealed class Step11FrozenReports(ILogger<Step11FrozenReports> log, Ques
 
     private static async Task Convert(InterviewDb db, QuestionBank bank, Guid id, CancellationToken cancel)
     {
-        // A coding mock has no mock, and stores its own verdicts.
+        // A timed exercise has no mock, and stores its own verdicts.
         if (await Load(db, bank, id, cancel) is not { } state)
         {
             return;

@@ -26,7 +26,7 @@ internal sealed class Class : Namespace
 
     public bool IsError { get; }
 
-    /// <summary>Whether its instances store the numbers of threads.</summary>
+    /// <summary>Whether its instances store thread IDs.</summary>
     public bool StoresThreadNumbers { get; }
 
     /// <summary>The code of its <c>class</c> statement; null if it's built in.</summary>

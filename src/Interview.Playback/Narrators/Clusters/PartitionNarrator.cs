@@ -117,7 +117,7 @@ internal sealed class PartitionNarrator : ClusterSceneNarrator
 
         if (Model.OnlyMajority)
         {
-            var maxVotes = Model.Sides.Select((_, side) => Model.VotesOf(side)).Max();
+            var maxVotes = Model.Sides.Select((_, side) => Model.GetVotes(side)).Max();
             var sign = Model.Progresses ? "≥" : "<";
             return $"Largest side: {maxVotes} of {Model.Votes} votes {sign} [policy|majority of {Model.Majority}]";
         }

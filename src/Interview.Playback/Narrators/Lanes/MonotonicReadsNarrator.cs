@@ -140,7 +140,7 @@ internal sealed class MonotonicReadsNarrator : LanesNarrator
         return new Mark(BrowserLane, GetX(read), $"{GetCount(read)}", "", look, GetHue(read.Cause!));
     }
 
-    /// <summary>A replica's message that answers no read passes it on to the other replica.</summary>
+    /// <summary>Marks forwarded reads: the replica messages that don't answer the client.</summary>
     private IEnumerable<Mark> ListForwardMarks() =>
         from lane in new[] { ReplicaALane, ReplicaBLane }
         from send in GetEvents(TraceEventKind.Send, Lanes[lane].Id)

@@ -22,7 +22,7 @@ internal sealed class FeedFanOutNarrator : Narrator
     private double CheapestThreshold => GetFact("cheapest-threshold");
 
     public override double GetTime(int number) =>
-        (double)Model.Sizes.Take((number + 1) / EventsPerSize).Sum(Model.OperationsOf);
+        (double)Model.Sizes.Take((number + 1) / EventsPerSize).Sum(Model.GetOperations);
 
     public override StageScene Draw(Situation situation)
     {
@@ -81,7 +81,7 @@ internal sealed class FeedFanOutNarrator : Narrator
 
     private MeterScene.Part CreatePart(AccountSize[] group, int index)
     {
-        var operations = (double)group.Sum(Model.OperationsOf);
+        var operations = (double)group.Sum(Model.GetOperations);
         var rate = $"{FormatCompact(operations)} {(group[0].IsPulled ? "lookups" : "inserts")}/s";
 
         // Inserts and lookups have the formula's colors. A second part of the same kind gets a neutral one.
@@ -111,7 +111,7 @@ internal sealed class FeedFanOutNarrator : Narrator
     private Moment NarrateGroup(AccountSize[] group)
     {
         var name = GetName(group);
-        var rate = FormatCompact((double)group.Sum(Model.OperationsOf));
+        var rate = FormatCompact((double)group.Sum(Model.GetOperations));
         var sizesSoFar = Model.Sizes.IndexOf(group[^1]) + 1;
         var last = Events[(EventsPerSize * sizesSoFar) - 1];
         if (group[0].IsPulled)

@@ -111,7 +111,7 @@ public sealed class HistoryNarrator
     private Moment NarrateCall(int index)
     {
         var operation = _excerpt.Operations[index];
-        var why = $"At {_report.File.TimeOf(operation.Call)}.";
+        var why = $"At {_report.File.GetTime(operation.Call)}.";
         if (operation.Return is null)
         {
             why += " No response ever arrives: it can take effect at any later time, or never.";
@@ -126,7 +126,7 @@ public sealed class HistoryNarrator
         var operation = _excerpt.Operations[index];
         var client = FormatClient(operation);
         var request = FormatRequest(operation);
-        var time = $"At {_report.File.TimeOf(operation.Return!.Value)}.";
+        var time = $"At {_report.File.GetTime(operation.Return!.Value)}.";
         if (operation.End == OperationEnd.Failed)
         {
             return new Moment(

@@ -85,11 +85,11 @@ public static class HistoryVerdictText
 
     /// <summary>An operation with its times as written in the history, so it can be found there.</summary>
     public static string FormatWithSourceTimes(HistoryFile file, Operation<Request, string> operation) =>
-        FormatWithTimes(operation, file.TimeOf);
+        FormatWithTimes(operation, file.GetTime);
 
     /// <summary>An operation on one line, omitting long timestamps.</summary>
     internal static string FormatShort(HistoryFile file, Operation<Request, string> operation) =>
-        file.TimeOf(operation.Call).Length > MaxShortTimestampLength
+        file.GetTime(operation.Call).Length > MaxShortTimestampLength
             ? $"{TryPageText.Truncate(operation.Client, 20)}: {HistoryLayout.FormatLabel(operation)}"
             : FormatOperation(operation);
 

@@ -61,7 +61,7 @@ public sealed record CodeQuestion : Question
     internal (int Start, int Check) Lines { get; init; }
 
     /// <summary>Returns 1 if the code passes, 0 if it fails, or null if the verdict is unknown.</summary>
-    public static double? ScoreOf(Verdict verdict) => verdict switch
+    public static double? GetScore(Verdict verdict) => verdict switch
     {
         Verdict.Holds => 1,
         Verdict.Unknown => null,
@@ -77,7 +77,7 @@ public sealed record CodeQuestion : Question
     /// <remarks>Mistakes are judged the first time that they're needed, so this can take as long as judging.</remarks>
     /// <param name="judgment">What <see cref="Judge"/> said about some code.</param>
     /// <exception cref="OperationCanceledException">It was canceled.</exception>
-    public CodeMistake? MistakeOf(Judgment judgment, CancellationToken cancel = default)
+    public CodeMistake? GetMistake(Judgment judgment, CancellationToken cancel = default)
     {
         var matches = Mistakes
             .Where(mistake => mistake.Verdict == judgment.Verdict)
@@ -105,7 +105,7 @@ public sealed record CodeQuestion : Question
         return code.Length switch
         {
             0 => new ResponseReading(Response: null, "Write your code first."),
-            > CodeJudge.MostBytes => new(Response: null, "The code is longer than 20,480 characters. Shorten it."),
+            > CodeJudge.MaxBytes => new(Response: null, "The code is longer than 20,480 characters. Shorten it."),
             _ => new ResponseReading(code + "\n", Problem: null),
         };
     }
@@ -116,9 +116,9 @@ public sealed record CodeQuestion : Question
     {
         RequireCanonical(response);
         var judgment = Judge(response);
-        var score = judgment.IsUnsupported ? null : ScoreOf(judgment.Verdict);
+        var score = judgment.IsUnsupported ? null : GetScore(judgment.Verdict);
         var grade = Grade.Of(score ?? 0, judgment.Message) with { IsUndecided = score is null };
-        var mistake = MistakeOf(judgment);
+        var mistake = GetMistake(judgment);
         if (mistake is null)
         {
             return grade;

@@ -102,7 +102,7 @@ internal static class BreakReader
 
     private static DrillLimits ReadLimits(QuestionFile file)
     {
-        int? steps = file.Fields.Has(Steps) ? file.Fields.Integer(Steps, 1, RunDrill.MostSteps) : null;
+        int? steps = file.Fields.Has(Steps) ? file.Fields.Integer(Steps, 1, RunDrill.MaxSteps) : null;
         var map = file.Fields.Map(Budget);
         if (map is null)
         {

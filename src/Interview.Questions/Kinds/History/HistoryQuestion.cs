@@ -28,7 +28,7 @@ public sealed record HistoryQuestion : DrillQuestion
     public HistoryDrill Drill { get; }
 
     /// <inheritdoc/>
-    public override int MostTries => Math.Min(base.MostTries, Drill.Words.Length - 1);
+    public override int MaxTries => Math.Min(base.MaxTries, Drill.Words.Length - 1);
 
     /// <inheritdoc/>
     public override RichText RightAnswer => RichText.Of(string.Join(" or ", Drill.Finding.Right.Select(GetLabel)));

@@ -39,7 +39,7 @@ public sealed record OpenQuestion : Question
     public ImmutableArray<RubricPoint> Rubric { get; }
 
     /// <inheritdoc/>
-    public override int MostTries => 1;
+    public override int MaxTries => 1;
 
     /// <inheritdoc/>
     public override RichText RightAnswer => ModelAnswer;

@@ -38,8 +38,8 @@ public sealed record PredictQuestion : DrillQuestion
     public ImmutableArray<string> Choices { get; init; } = [];
 
     /// <inheritdoc/>
-    public override int MostTries =>
-        Choices.IsEmpty ? base.MostTries : Math.Clamp(Choices.Length - 1, 1, base.MostTries);
+    public override int MaxTries =>
+        Choices.IsEmpty ? base.MaxTries : Math.Clamp(Choices.Length - 1, 1, base.MaxTries);
 
     /// <inheritdoc/>
     public override RichText RightAnswer => RichText.Of(FindPercentage() ?? WithUnit(Drill.Answer.Value.Text));
@@ -150,6 +150,6 @@ public sealed record PredictQuestion : DrillQuestion
         }
 
         var unit = Drill.Asked.Unit;
-        return unit is "" or "%" ? value + unit : $"{value} {Drill.Asked.UnitOf(value)}";
+        return unit is "" or "%" ? value + unit : $"{value} {Drill.Asked.GetUnit(value)}";
     }
 }

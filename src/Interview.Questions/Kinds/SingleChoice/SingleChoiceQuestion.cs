@@ -19,7 +19,7 @@ public sealed record SingleChoiceQuestion : ChoiceQuestion
     public override string Kind => SingleChoiceKind.KindName;
 
     /// <inheritdoc/>
-    public override int MostTries => Math.Min(base.MostTries, Options.Length - 1);
+    public override int MaxTries => Math.Min(base.MaxTries, Options.Length - 1);
 
     /// <summary>For each option, the scenario settings that it changes, as a query. Usually empty.</summary>
     internal ImmutableArray<string> OptionSettings { get; init; } = [];

@@ -33,7 +33,7 @@ public sealed record TrueFalseQuestion : Question
     public required RichText Feedback { get; init; }
 
     /// <inheritdoc/>
-    public override int MostTries => 1;
+    public override int MaxTries => 1;
 
     /// <inheritdoc/>
     public override RichText RightAnswer => Word(Answer);

@@ -78,9 +78,9 @@ internal sealed class EventQueue<TMessage>
         }
     }
 
-    private static int ParentOf(int index) => (index - 1) / Arity;
+    private static int GetParent(int index) => (index - 1) / Arity;
 
-    private static int FirstChildOf(int index) => (Arity * index) + 1;
+    private static int GetFirstChild(int index) => (Arity * index) + 1;
 
     private void Add(long at, long order, in Pending<TMessage> entry)
     {
@@ -100,10 +100,10 @@ internal sealed class EventQueue<TMessage>
 
     private void SiftUp(in Key key, int index)
     {
-        while (index > 0 && key.IsBefore(_heap[ParentOf(index)]))
+        while (index > 0 && key.IsBefore(_heap[GetParent(index)]))
         {
-            _heap[index] = _heap[ParentOf(index)];
-            index = ParentOf(index);
+            _heap[index] = _heap[GetParent(index)];
+            index = GetParent(index);
         }
 
         _heap[index] = key;
@@ -112,9 +112,9 @@ internal sealed class EventQueue<TMessage>
     private void SiftDown(in Key key)
     {
         var index = 0;
-        while (FirstChildOf(index) < _count)
+        while (GetFirstChild(index) < _count)
         {
-            var firstChild = FirstChildOf(index);
+            var firstChild = GetFirstChild(index);
             var childrenEnd = Math.Min(firstChild + Arity, _count);
             var smallest = firstChild;
             for (var child = firstChild + 1; child < childrenEnd; child++)

@@ -134,7 +134,8 @@ internal sealed class TimedRecorder<TState, TMessage>
             _choices.Add(action);
         }
 
-        _writer?.AddEvent(fault.Process, ClusterDescriber<TState, TMessage>.KindOf(fault.Kind), _describer.Name(fault));
+        _writer?.AddEvent(
+            fault.Process, ClusterDescriber<TState, TMessage>.GetKind(fault.Kind), _describer.Name(fault));
     }
 
     private int GetOrAddPartition(Cuts cuts)

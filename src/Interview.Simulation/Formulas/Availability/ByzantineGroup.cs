@@ -9,14 +9,14 @@ namespace Interview.Simulation.Formulas.Availability;
 internal sealed record ByzantineGroup
 {
     /// <summary>The maximum supported number of nodes.</summary>
-    public const int MostNodes = 1000;
+    public const int MaxNodes = 1000;
 
     /// <summary>Creates a group with the given number of voting nodes.</summary>
     /// <param name="nodes">The number of voting nodes; from 1 to 1000.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="nodes"/> is outside its range.</exception>
     public ByzantineGroup(int nodes)
     {
-        Nodes = Required.Within(nodes, 1, MostNodes);
+        Nodes = Required.Within(nodes, 1, MaxNodes);
     }
 
     /// <summary>The number of voting nodes; from 1 to 1000.</summary>
@@ -58,5 +58,5 @@ internal sealed record ByzantineGroup
     /// <param name="liars">The number of Byzantine nodes (f); from 0 to 333.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="liars"/> is outside its range.</exception>
     public static ByzantineGroup Tolerating(int liars) =>
-        new((3 * Required.Within(liars, 0, (MostNodes - 1) / 3)) + 1);
+        new((3 * Required.Within(liars, 0, (MaxNodes - 1) / 3)) + 1);
 }

@@ -11,14 +11,14 @@ namespace Interview.Simulation.Formulas.Availability;
 public sealed record MajorityGroup
 {
     /// <summary>The maximum supported number of nodes.</summary>
-    internal const int MostNodes = 99;
+    internal const int MaxNodes = 99;
 
     /// <summary>Creates a group with the given number of voting nodes.</summary>
     /// <param name="nodes">The number of voting nodes; from 1 to 99.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="nodes"/> is outside its range.</exception>
     public MajorityGroup(int nodes)
     {
-        Nodes = Required.Within(nodes, 1, MostNodes);
+        Nodes = Required.Within(nodes, 1, MaxNodes);
     }
 
     /// <summary>The number of voting nodes; from 1 to 99.</summary>

@@ -14,10 +14,10 @@ namespace Interview.Simulation.Formulas.Detection;
 internal sealed record Gossip
 {
     /// <summary>The maximum number of nodes. The exact computation takes cubic time.</summary>
-    public const int MostNodes = 512;
+    public const int MaxNodes = 512;
 
     /// <summary>The maximum number of peers that a node contacts per round.</summary>
-    public const int MostTargets = 16;
+    public const int MaxTargets = 16;
 
     /// <summary>Creates a gossip model.</summary>
     /// <param name="nodes">The number of nodes (n), one of which starts out informed; from 2 to 512.</param>
@@ -29,8 +29,8 @@ internal sealed record Gossip
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public Gossip(int nodes, int targets = 1, double loss = 0, bool pulls = false)
     {
-        Nodes = Required.Within(nodes, 2, MostNodes);
-        Targets = Required.Within(targets, 1, Math.Min(MostTargets, nodes - 1));
+        Nodes = Required.Within(nodes, 2, MaxNodes);
+        Targets = Required.Within(targets, 1, Math.Min(MaxTargets, nodes - 1));
         Loss = Required.Within(loss, 0, 0.99);
         Pulls = pulls;
     }
@@ -56,12 +56,12 @@ internal sealed record Gossip
     public GossipRounds Rounds => new(this);
 
     /// <summary>Simulates one spread of the rumor.</summary>
-    /// <param name="mostRounds">The maximum number of rounds; at least 1.</param>
+    /// <param name="maxRounds">The maximum number of rounds; at least 1.</param>
     /// <returns>
     /// For each round, the newly informed nodes and their sources, in order. Node 0 starts the rumor.
     /// </returns>
-    public ImmutableArray<ImmutableArray<Learning>> Spread(Xoshiro256 random, int mostRounds) =>
-        [.. Simulate(random, mostRounds, listsWasted: false).Select(round => round.Learned)];
+    public ImmutableArray<ImmutableArray<Learning>> Spread(Xoshiro256 random, int maxRounds) =>
+        [.. Simulate(random, maxRounds, listsWasted: false).Select(round => round.Learned)];
 
     /// <summary>Simulates one spread and returns whether it reaches every node within the given rounds.</summary>
     /// <param name="rounds">The rounds allowed; at least 1.</param>
@@ -69,9 +69,9 @@ internal sealed record Gossip
         1 + Spread(random, rounds).Sum(round => round.Length) == LiveNodes;
 
     /// <summary>Like <see cref="Spread"/>, with the same random draws, but can list the other contacts, too.</summary>
-    internal ImmutableArray<GossipRound> Simulate(Xoshiro256 random, int mostRounds, bool listsWasted)
+    internal ImmutableArray<GossipRound> Simulate(Xoshiro256 random, int maxRounds, bool listsWasted)
     {
-        ArgumentOutOfRangeException.ThrowIfLessThan(mostRounds, 1);
+        ArgumentOutOfRangeException.ThrowIfLessThan(maxRounds, 1);
         var knows = new bool[Nodes];
         knows[0] = true;
         var isDown = new bool[Nodes];
@@ -82,7 +82,7 @@ internal sealed record Gossip
 
         var known = 1;
         var rounds = ImmutableArray.CreateBuilder<GossipRound>();
-        while (known < LiveNodes && rounds.Count < mostRounds)
+        while (known < LiveNodes && rounds.Count < maxRounds)
         {
             var round = Round(knows, isDown, random, listsWasted);
             known += round.Learned.Length;

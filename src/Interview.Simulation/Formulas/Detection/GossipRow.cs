@@ -17,10 +17,10 @@ internal sealed class GossipRow
     }
 
     /// <summary>Returns one row for each informed count from 0 (an empty row) to n - 1.</summary>
-    public double[][] All() => [[], .. Enumerable.Range(1, _group.LiveNodes - 1).Select(RowOf)];
+    public double[][] All() => [[], .. Enumerable.Range(1, _group.LiveNodes - 1).Select(GetRow)];
 
     /// <summary>Returns the distribution of newly informed nodes in a round, given the informed count.</summary>
-    private double[] RowOf(int informed)
+    private double[] GetRow(int informed)
     {
         var uninformed = _group.LiveNodes - informed;
         var row = new double[uninformed + 1];

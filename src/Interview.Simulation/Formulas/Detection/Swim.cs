@@ -8,14 +8,14 @@ namespace Interview.Simulation.Formulas.Detection;
 internal static class Swim
 {
     /// <summary>The maximum number of members.</summary>
-    public const int MostMembers = 1_000_000;
+    public const int MaxMembers = 1_000_000;
 
     /// <summary>Returns the mean number of periods up to and including the first ping of a dead member.</summary>
     /// <param name="members">The group size (n), including the dead member; from 2 to 1,000,000.</param>
     /// <exception cref="ArgumentOutOfRangeException">The number is outside its range.</exception>
     public static Explained<double> MeanPeriods(int members)
     {
-        Required.Within(members, 2, MostMembers);
+        Required.Within(members, 2, MaxMembers);
         var peers = members - 1;
         var pinged = 1 - Math.Pow(1 - (1.0 / peers), peers);
         return new(1 / pinged,

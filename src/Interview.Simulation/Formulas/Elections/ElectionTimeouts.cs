@@ -12,7 +12,7 @@ namespace Interview.Simulation.Formulas.Elections;
 internal sealed record ElectionTimeouts
 {
     /// <summary>The maximum supported number of servers.</summary>
-    public const int MostServers = 1000;
+    public const int MaxServers = 1000;
 
     /// <summary>Creates an election timeout model.</summary>
     /// <param name="servers">The number of servers with running election timers (n); from 1 to 1000.</param>
@@ -21,7 +21,7 @@ internal sealed record ElectionTimeouts
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public ElectionTimeouts(int servers, double shortestMs, double windowMs)
     {
-        Servers = Required.Within(servers, 1, MostServers);
+        Servers = Required.Within(servers, 1, MaxServers);
         ShortestMs = Required.NotNegative(shortestMs);
         WindowMs = Required.Positive(windowMs);
     }

@@ -64,17 +64,17 @@ public sealed class HashRing
 
     /// <summary>Returns the index of the node that owns a key.</summary>
     /// <param name="key">The key, which is hashed.</param>
-    public int OwnerOf(string key) => OwnerOf(_hash(key));
+    public int GetOwner(string key) => GetOwner(_hash(key));
 
     /// <summary>Returns the index of the node that owns a ring position.</summary>
     /// <param name="position">The position on the ring.</param>
-    public int OwnerOf(UInt128 position) => _owners[FirstAtOrAfter(position)];
+    public int GetOwner(UInt128 position) => _owners[FirstAtOrAfter(position)];
 
     /// <summary>Returns the replicas for a position: the next distinct nodes along the ring.</summary>
     /// <param name="position">The position on the ring.</param>
     /// <param name="copies">The replication factor; from 1 to the number of nodes.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="copies"/> is outside its range.</exception>
-    public ImmutableArray<int> OwnersOf(UInt128 position, int copies)
+    public ImmutableArray<int> GetOwners(UInt128 position, int copies)
     {
         Required.Within(copies, 1, Nodes.Length);
         return [.. OwnersFrom(position).Distinct().Take(copies)];

@@ -11,7 +11,7 @@ namespace Interview.Simulation.Formulas.Hashing;
 internal static class HashingExpectation
 {
     /// <summary>The maximum supported number of nodes.</summary>
-    public const int MostNodes = 10_000;
+    public const int MaxNodes = 10_000;
 
     /// <summary>Returns the fraction of keys that move when hash mod N becomes hash mod M.</summary>
     /// <param name="from">The old node count (N); from 1 to 10,000.</param>
@@ -20,8 +20,8 @@ internal static class HashingExpectation
     /// <remarks>Both remainders repeat every lcm(N, M) hashes, and are equal for min(N, M) of them.</remarks>
     public static Explained<Fraction> MovedByModulo(int from, int to)
     {
-        Required.Within(from, 1, MostNodes);
-        Required.Within(to, 1, MostNodes);
+        Required.Within(from, 1, MaxNodes);
+        Required.Within(to, 1, MaxNodes);
         var cycle = (BigInteger)from * to / BigInteger.GreatestCommonDivisor(from, to);
         var stay = Math.Min(from, to);
         var moved = Fraction.Of(cycle - stay, cycle);
@@ -42,8 +42,8 @@ internal static class HashingExpectation
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static Explained<Fraction> MovedAtLeast(int from, int to)
     {
-        Required.Within(from, 1, MostNodes);
-        Required.Within(to, 1, MostNodes);
+        Required.Within(from, 1, MaxNodes);
+        Required.Within(to, 1, MaxNodes);
         var smaller = Math.Min(from, to);
         var larger = Math.Max(from, to);
         var moved = Fraction.Of(larger - smaller, larger);
@@ -58,7 +58,7 @@ internal static class HashingExpectation
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="nodes"/> is outside its range.</exception>
     public static Explained<double> LargestArc(int nodes)
     {
-        Required.Within(nodes, 1, MostNodes);
+        Required.Within(nodes, 1, MaxNodes);
         var harmonic = 0.0;
         for (var i = nodes; i >= 1; i--)
         {
@@ -80,8 +80,8 @@ internal static class HashingExpectation
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static Explained<double> RelativeSpread(int nodes, int points)
     {
-        Required.Within(nodes, 1, MostNodes);
-        Required.Within(points, 1, MostNodes);
+        Required.Within(nodes, 1, MaxNodes);
+        Required.Within(points, 1, MaxNodes);
         var spread = Math.Sqrt((nodes - 1.0) / (((double)nodes * points) + 1));
         return new(spread,
         [
@@ -99,8 +99,8 @@ internal static class HashingExpectation
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static Estimate SampleMovedByModulo(int from, int to, int trials, Xoshiro256 random)
     {
-        Required.Within(from, 1, MostNodes);
-        Required.Within(to, 1, MostNodes);
+        Required.Within(from, 1, MaxNodes);
+        Required.Within(to, 1, MaxNodes);
         return Draw.Share(trials, () =>
         {
             var hash = random.Next();

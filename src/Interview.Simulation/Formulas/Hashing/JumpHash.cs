@@ -14,7 +14,7 @@ internal static class JumpHash
     /// <param name="key">The hash of a key; any value.</param>
     /// <param name="buckets">The number of buckets; at least 1.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="buckets"/> is less than 1.</exception>
-    public static int BucketOf(ulong key, int buckets)
+    public static int GetBucket(ulong key, int buckets)
     {
         Required.Within(buckets, 1, int.MaxValue);
         var bucket = -1L;

@@ -18,8 +18,8 @@ internal static class MaglevTable
     internal static ImmutableArray<int> PopulateFromHashes((ulong First, ulong Second)[] backends, int size)
     {
         Required.Within(backends.Length, 1, int.MaxValue);
-        var preferred = Array.ConvertAll(backends, hashes => OffsetOf(hashes.First, size));
-        var skips = Array.ConvertAll(backends, hashes => SkipOf(hashes.Second, size));
+        var preferred = Array.ConvertAll(backends, hashes => GetOffset(hashes.First, size));
+        var skips = Array.ConvertAll(backends, hashes => GetSkip(hashes.Second, size));
         var table = new int[size];
         Array.Fill(table, FreeSlot);
         for (var filled = 0; filled < size; filled++)
@@ -36,7 +36,7 @@ internal static class MaglevTable
         return [.. table];
     }
 
-    private static int OffsetOf(ulong hash, int size) => (int)(hash % (uint)size);
+    private static int GetOffset(ulong hash, int size) => (int)(hash % (uint)size);
 
-    private static int SkipOf(ulong hash, int size) => (int)(hash % (uint)(size - 1)) + 1;
+    private static int GetSkip(ulong hash, int size) => (int)(hash % (uint)(size - 1)) + 1;
 }

@@ -14,7 +14,7 @@ internal static class NumberedNodes
 
     /// <summary>Returns a function that maps keys to nodes with <see cref="JumpHash"/>.</summary>
     /// <param name="nodes">The number of nodes; at least 1.</param>
-    public static Func<string, int> ByJump(int nodes) => key => JumpHash.BucketOf(HashOf(key), nodes);
+    public static Func<string, int> ByJump(int nodes) => key => JumpHash.GetBucket(HashOf(key), nodes);
 
     /// <summary>Returns a function that maps keys to nodes by rendezvous hashing: the highest score wins.</summary>
     /// <param name="nodes">The number of nodes; at least 1.</param>
@@ -44,11 +44,11 @@ internal static class NumberedNodes
     /// <param name="nodes">The number of nodes; at least 1.</param>
     public static Func<string, int> ByMaglev(int nodes)
     {
-        var table = MaglevTableOf(nodes);
+        var table = GetMaglevTable(nodes);
         return key => table[(int)(HashOf(key) % MaglevEntries)];
     }
 
-    internal static ImmutableArray<int> MaglevTableOf(int nodes) => MaglevTable.PopulateFromHashes(
+    internal static ImmutableArray<int> GetMaglevTable(int nodes) => MaglevTable.PopulateFromHashes(
         [.. Names(nodes).Select(HashOf).Select(hash => (hash, SplitMix64.Mix(hash)))], MaglevEntries);
 
     private static IEnumerable<string> Names(int nodes) => Enumerable.Range(0, nodes).Select(node => $"n{node}");

@@ -10,10 +10,10 @@ namespace Interview.Simulation.Formulas.Leases;
 public sealed record Lease(int TtlMs, long GrantedAtMs)
 {
     /// <summary>The maximum TTL in milliseconds: about 11 days.</summary>
-    internal const int MostMs = 1_000_000_000;
+    internal const int MaxMs = 1_000_000_000;
 
     /// <summary>How long a grant or renewal is good for, in milliseconds; from 1 to 10^9.</summary>
-    public int TtlMs { get; } = Required.Within(TtlMs, 1, MostMs, nameof(TtlMs));
+    public int TtlMs { get; } = Required.Within(TtlMs, 1, MaxMs, nameof(TtlMs));
 
     /// <summary>The time of the grant or latest renewal, in milliseconds; at least 0.</summary>
     public long GrantedAtMs { get; } = Required.Within(GrantedAtMs, 0, long.MaxValue / 2, nameof(GrantedAtMs));

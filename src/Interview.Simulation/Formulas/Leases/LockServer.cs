@@ -76,7 +76,7 @@ public sealed record LockServer(string? Holder, long EndsAtMs, long AheadMs)
 
     private long GetExpiry(int ttlMs, long nowMs)
     {
-        Required.Within(ttlMs, 1, Redlock.MostMs);
+        Required.Within(ttlMs, 1, Redlock.MaxMs);
         return nowMs + AheadMs + ttlMs;
     }
 }

@@ -8,17 +8,17 @@ namespace Interview.Simulation.Formulas.Leases;
 public static class Redlock
 {
     /// <summary>The maximum supported number of servers.</summary>
-    public const int MostServers = 1000;
+    public const int MaxServers = 1000;
 
     /// <summary>The maximum supported duration in milliseconds: about 11 days.</summary>
-    public const int MostMs = 1_000_000_000;
+    public const int MaxMs = 1_000_000_000;
 
     /// <summary>Returns the number of servers that must grant the lock: floor(N / 2) + 1.</summary>
     /// <param name="servers">The number of servers (N); from 1 to 1000.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="servers"/> is outside its range.</exception>
     public static Explained<int> Majority(int servers)
     {
-        Required.Within(servers, 1, MostServers);
+        Required.Within(servers, 1, MaxServers);
         var majority = (servers / 2) + 1;
         return new(majority,
             [new("More than half of the servers must grant the lock.", $"floor({servers} / 2) + 1 = {majority}")]);
@@ -39,7 +39,7 @@ public static class Redlock
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="ttlMs"/> is outside its range.</exception>
     public static Explained<decimal> Drift(int ttlMs)
     {
-        Required.Within(ttlMs, 1, MostMs);
+        Required.Within(ttlMs, 1, MaxMs);
         var drift = (0.01m * ttlMs) + 2;
         return new(drift,
         [
@@ -59,7 +59,7 @@ public static class Redlock
     public static Explained<decimal> Validity(int ttlMs, int elapsedMs)
     {
         var (drift, steps) = Drift(ttlMs);
-        Required.Within(elapsedMs, 0, MostMs);
+        Required.Within(elapsedMs, 0, MaxMs);
         var validity = ttlMs - elapsedMs - drift;
         return new(validity,
         [

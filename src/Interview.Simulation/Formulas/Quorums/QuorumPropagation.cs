@@ -15,12 +15,12 @@ namespace Interview.Simulation.Formulas.Quorums;
 public sealed record QuorumPropagation(QuorumSystem System, double MeanDelayMs)
 {
     /// <summary>The maximum delay or time in milliseconds: about 11 days.</summary>
-    internal const double MostMs = 1e9;
+    internal const double MaxMs = 1e9;
 
     private const int MaxExplainedTerms = 3;
 
     /// <summary>The mean propagation delay to a replica (m), in milliseconds; from 0 to 10^9.</summary>
-    public double MeanDelayMs { get; } = Required.Within(MeanDelayMs, 0, MostMs, nameof(MeanDelayMs));
+    public double MeanDelayMs { get; } = Required.Within(MeanDelayMs, 0, MaxMs, nameof(MeanDelayMs));
 
     /// <summary>
     /// Returns the probability that a given replica outside the write quorum has the write by the time of a read.
@@ -29,7 +29,7 @@ public sealed record QuorumPropagation(QuorumSystem System, double MeanDelayMs)
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="readMs"/> is outside its range.</exception>
     internal double ReachedBy(double readMs)
     {
-        Required.Within(readMs, 0, MostMs);
+        Required.Within(readMs, 0, MaxMs);
         return MeanDelayMs == 0 ? 1 : 1 - Math.Exp(-readMs / MeanDelayMs);
     }
 
@@ -69,7 +69,7 @@ public sealed record QuorumPropagation(QuorumSystem System, double MeanDelayMs)
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     internal Estimate SampleMiss(double readMs, int versions, int trials, Xoshiro256 random)
     {
-        Required.Within(versions, 1, QuorumStaleness.MostVersions);
+        Required.Within(versions, 1, QuorumStaleness.MaxVersions);
         var reached = ReachedBy(readMs);
         var draw = new SetDraw(System.Replicas, random);
         return Draw.Share(trials, () => MissesAll(versions, draw, reached));

@@ -12,7 +12,7 @@ namespace Interview.Simulation.Formulas.Quorums;
 internal static class QuorumStaleness
 {
     /// <summary>The maximum supported number of versions.</summary>
-    public const int MostVersions = 100;
+    public const int MaxVersions = 100;
 
     private const int MaxFractionLength = 15;
 
@@ -24,7 +24,7 @@ internal static class QuorumStaleness
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="versions"/> is outside its range.</exception>
     public static Explained<Fraction> WithinVersions(QuorumSystem system, int versions)
     {
-        Required.Within(versions, 1, MostVersions);
+        Required.Within(versions, 1, MaxVersions);
         var (miss, steps) = system.MissProbability;
         var missAll = miss.ToThe(versions);
         var within = Fraction.Of(missAll.Denominator - missAll.Numerator, missAll.Denominator);
@@ -44,7 +44,7 @@ internal static class QuorumStaleness
     /// <param name="trials">The number of trials; at least 1.</param>
     public static Estimate SampleWithinVersions(QuorumSystem system, int versions, int trials, Xoshiro256 random)
     {
-        Required.Within(versions, 1, MostVersions);
+        Required.Within(versions, 1, MaxVersions);
         var draw = new SetDraw(system.Replicas, random);
         return Draw.Share(trials, () =>
         {

@@ -9,7 +9,7 @@ namespace Interview.Simulation.Formulas.Quorums;
 public sealed record QuorumSystem
 {
     /// <summary>The maximum supported number of replicas.</summary>
-    public const int MostReplicas = 1000;
+    public const int MaxReplicas = 1000;
 
     /// <summary>Creates a quorum system from N, W, and R.</summary>
     /// <param name="replicas">The number of replicas (N); from 1 to 1000.</param>
@@ -18,7 +18,7 @@ public sealed record QuorumSystem
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public QuorumSystem(int replicas, int writeQuorum, int readQuorum)
     {
-        Replicas = Required.Within(replicas, 1, MostReplicas);
+        Replicas = Required.Within(replicas, 1, MaxReplicas);
         WriteQuorum = Required.Within(writeQuorum, 1, replicas);
         ReadQuorum = Required.Within(readQuorum, 1, replicas);
     }

@@ -6,7 +6,7 @@ namespace Interview.Simulation.Formulas.Reliability;
 internal static class ComposedAvailability
 {
     /// <summary>The maximum number of components.</summary>
-    public const int MostParts = 1000;
+    public const int MaxParts = 1000;
 
     /// <summary>Returns the availability of a system that needs all of its components.</summary>
     /// <param name="each">The availability of each component, from 0 to 1.</param>
@@ -48,7 +48,7 @@ internal static class ComposedAvailability
     public static Estimate Sample(double each, int parts, int needed, int trials, Xoshiro256 random)
     {
         Required.Within(each, 0, 1);
-        Required.Within(parts, 0, MostParts);
+        Required.Within(parts, 0, MaxParts);
         Required.Within(needed, 0, parts);
         return Draw.Share(trials, () => random.Hits(parts, each) >= needed);
     }
@@ -65,6 +65,6 @@ internal static class ComposedAvailability
             throw new ArgumentOutOfRangeException(nameof(each), each, "Must be from 0 to 1.");
         }
 
-        Required.Within(parts, 0, MostParts);
+        Required.Within(parts, 0, MaxParts);
     }
 }

@@ -5,7 +5,7 @@ namespace Interview.Simulation.Formulas.Sharding;
 internal static class CrossShard
 {
     /// <summary>The maximum supported number of shards.</summary>
-    public const int MostShards = 1_000_000;
+    public const int MaxShards = 1_000_000;
 
     /// <summary>Returns the throughput of N shards as a multiple of one shard's: N / (1 + f).</summary>
     /// <param name="shards">The number of shards (N); from 1 to 1,000,000.</param>
@@ -15,7 +15,7 @@ internal static class CrossShard
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static Explained<double> Capacity(int shards, double twoShardShare)
     {
-        Required.Within(shards, 1, MostShards);
+        Required.Within(shards, 1, MaxShards);
         Required.Within(twoShardShare, 0, 1);
         var share = shards == 1 ? 0 : twoShardShare;
         var capacity = shards / (1 + share);

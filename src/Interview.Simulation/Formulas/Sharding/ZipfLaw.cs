@@ -7,7 +7,7 @@ namespace Interview.Simulation.Formulas.Sharding;
 public sealed class ZipfLaw
 {
     /// <summary>The maximum supported number of keys.</summary>
-    internal const int MostKeys = 10_000_000;
+    internal const int MaxKeys = 10_000_000;
 
     private const int MaxStoredWeights = 1_000_000;
 
@@ -20,7 +20,7 @@ public sealed class ZipfLaw
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public ZipfLaw(int keys, double exponent)
     {
-        Keys = Required.Within(keys, 1, MostKeys);
+        Keys = Required.Within(keys, 1, MaxKeys);
         Exponent = Required.Within(exponent, 0, 10);
         _weights = [.. Enumerable.Range(1, Math.Min(keys, MaxStoredWeights)).Select(rank => Weight(rank))];
 

@@ -9,7 +9,7 @@ namespace Interview.Simulation.Formulas.Tails;
 internal sealed record FanOut
 {
     /// <summary>The maximum supported number of calls.</summary>
-    public const int MostCalls = 1_000_000;
+    public const int MaxCalls = 1_000_000;
 
     /// <summary>Creates a fan-out model.</summary>
     /// <param name="slow">The chance that a call is slow; from 0 to 1.</param>
@@ -21,7 +21,7 @@ internal sealed record FanOut
     public FanOut(double slow, int calls, int spare = 0)
     {
         Slow = Required.Within(slow, 0, 1);
-        Calls = Required.Within(calls, 1, MostCalls);
+        Calls = Required.Within(calls, 1, MaxCalls);
         Spare = Required.Within(spare, 0, calls - 1);
     }
 

@@ -56,16 +56,16 @@ internal sealed class CoreSearch<TState, TOperation, TResult>(
         int[][] orders =
         [
             _all,
-            [.. _all.OrderBy(EndOf)],
-            [.. _all.OrderBy(DurationOf)],
+            [.. _all.OrderBy(GetEnd)],
+            [.. _all.OrderBy(GetDuration)],
         ];
         var smallest = orders.Select(Shrink).MinBy(core => core.Length)!;
         return [.. smallest.Order()];
     }
 
-    private long EndOf(int index) => operations[index].Return ?? long.MaxValue;
+    private long GetEnd(int index) => operations[index].Return ?? long.MaxValue;
 
-    private double DurationOf(int index) => EndOf(index) - (double)operations[index].Call;
+    private double GetDuration(int index) => GetEnd(index) - (double)operations[index].Call;
 
     private int[] Shrink(int[] kept) => Shrinking.Shrink(
         kept, fewer => budget.IsSpent ? Outcome.Unknown : OutcomeOf(fewer, _all.Except(fewer)));

@@ -33,11 +33,11 @@ internal sealed class RegisterCore
         _budget = budget;
         _before = IndexesWhere(operation => operation.Call <= operations[blocking].Return
             && (operation.Return is not null || operation.Input.Verb != Verb.Read));
-        var horizon = _before.Max(EndOf);
+        var horizon = _before.Max(GetEnd);
         _writes =
         [
             .. IndexesWhere(operation => Stores(operation) is not null && operation.Call <= horizon)
-                .OrderByDescending(EndOf),
+                .OrderByDescending(GetEnd),
         ];
         _writesByValue = _writes.ToLookup(write => operations[write].Input.Value, StringComparer.Ordinal);
     }
@@ -48,7 +48,7 @@ internal sealed class RegisterCore
     {
         // A shorter order may have passed that operation and failed at one that overlaps it.
         var first = new RegisterCore(initial, operations, blocking, budget);
-        var last = first._before.Where(index => operations[index].Return is not null).MaxBy(first.EndOf);
+        var last = first._before.Where(index => operations[index].Return is not null).MaxBy(first.GetEnd);
         var core = first.Find();
         if (core is not null || last == blocking)
         {
@@ -74,7 +74,7 @@ internal sealed class RegisterCore
         // only context.
         var timed = new List<int>(core);
         var anyTime = new List<int>();
-        foreach (var write in core.Select(index => SourceOf(index, core)).OfType<int>().Distinct())
+        foreach (var write in core.Select(index => GetSource(index, core)).OfType<int>().Distinct())
         {
             if (OutcomeOf(core, [.. anyTime, write]) == Outcome.Illegal)
             {
@@ -96,17 +96,17 @@ internal sealed class RegisterCore
         foreach (var count in (int[])[16, 32, 64, 256])
         {
             var start = _operations[_before[Math.Max(0, _before.Length - count)]].Call;
-            int[] recent = [.. _before.Where(index => EndOf(index) >= start).TakeLast(2 * count)];
+            int[] recent = [.. _before.Where(index => GetEnd(index) >= start).TakeLast(2 * count)];
             var operationsByValue = recent.Reverse()
-                .SelectMany(index => ValuesOf(index).Select(value => (value, index)))
+                .SelectMany(index => GetValues(index).Select(value => (value, index)))
                 .ToLookup(access => access.value, access => access.index, StringComparer.Ordinal);
-            int[] pending = [.. recent.Where(index => _operations[index].Return >= blockingReturn).OrderBy(EndOf)];
+            int[] pending = [.. recent.Where(index => _operations[index].Return >= blockingReturn).OrderBy(GetEnd)];
             foreach (var pair in pending.SelectMany(index => PairsWith(index, recent)))
             {
                 yield return pair;
             }
 
-            foreach (var value in pending.SelectMany(ValuesOf).Distinct(StringComparer.Ordinal))
+            foreach (var value in pending.SelectMany(GetValues).Distinct(StringComparer.Ordinal))
             {
                 foreach (var operationsOnOtherValue in operationsByValue)
                 {
@@ -146,7 +146,7 @@ internal sealed class RegisterCore
             return long.MaxValue;
         }
 
-        return FindSupportingWrite(index, kept) is { } supporting ? EndOf(supporting) : null;
+        return FindSupportingWrite(index, kept) is { } supporting ? GetEnd(supporting) : null;
     }
 
     /// <summary>Returns the last-returning omitted write that could explain an operation's result, or null.</summary>
@@ -163,7 +163,7 @@ internal sealed class RegisterCore
         };
         foreach (var write in writes)
         {
-            if (_operations[write].Call <= EndOf(index) && !kept.Contains(write))
+            if (_operations[write].Call <= GetEnd(index) && !kept.Contains(write))
             {
                 return write;
             }
@@ -173,7 +173,7 @@ internal sealed class RegisterCore
     }
 
     /// <summary>The nearest write of the value that an operation saw, unless a kept one writes it.</summary>
-    private int? SourceOf(int index, int[] kept)
+    private int? GetSource(int index, int[] kept)
     {
         var value = Needs(_operations[index]);
         if (value is null || kept.Any(item => Stores(_operations[item]) == value))
@@ -185,14 +185,14 @@ internal sealed class RegisterCore
             ?? IndexesWhere(operation => Stores(operation) == value).Cast<int?>().FirstOrDefault();
     }
 
-    private IEnumerable<string> ValuesOf(int index) => _operations[index] switch
+    private IEnumerable<string> GetValues(int index) => _operations[index] switch
     {
         { Input.Verb: Verb.Read } read => [read.Result!],
         { Input.Verb: Verb.Write } write => [write.Input.Value],
         var swap => [swap.Input.Expected, swap.Input.Value],
     };
 
-    private long EndOf(int index) => _operations[index].Return ?? long.MaxValue;
+    private long GetEnd(int index) => _operations[index].Return ?? long.MaxValue;
 
     private int[] IndexesWhere(Func<Operation<Request, string>, bool> predicate) =>
         [.. Enumerable.Range(0, _operations.Length).Where(index => predicate(_operations[index]))];

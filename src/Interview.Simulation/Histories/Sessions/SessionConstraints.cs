@@ -15,7 +15,7 @@ internal sealed class SessionConstraints(Operation<Request, string>[] operations
     /// <summary>Describes the shortest cycle of constraints, or returns empty if there is none.</summary>
     public ImmutableArray<string> FindCycle(SessionGuarantee guarantee)
     {
-        Demand[] demands = [.. DemandsOf(guarantee)];
+        Demand[] demands = [.. GetDemands(guarantee)];
         var demandsByFirstWrite = demands.ToLookup(demand => demand.Before);
         var shortest = ImmutableArray<Demand>.Empty;
         foreach (var demand in demands)
@@ -31,7 +31,7 @@ internal sealed class SessionConstraints(Operation<Request, string>[] operations
         return [.. shortest.Select(Explain)];
     }
 
-    private IEnumerable<Demand> DemandsOf(SessionGuarantee guarantee)
+    private IEnumerable<Demand> GetDemands(SessionGuarantee guarantee)
     {
         var earlierIsWrite = guarantee is SessionGuarantee.ReadYourWrites or SessionGuarantee.MonotonicWrites;
         var laterIsWrite = guarantee is SessionGuarantee.MonotonicWrites or SessionGuarantee.WritesFollowReads;

@@ -36,8 +36,8 @@ internal static class Dependencies
 
     private static Dependency CreateWriteWrite(ListHistory history, string key, int earlier, int later)
     {
-        var from = history.AppenderOf(key, earlier)!.Value;
-        var to = history.AppenderOf(key, later)!.Value;
+        var from = history.GetAppender(key, earlier)!.Value;
+        var to = history.GetAppender(key, later)!.Value;
         return new Dependency(
             from,
             to,
@@ -86,7 +86,7 @@ internal static class Dependencies
             return null;
         }
 
-        return history.AppenderOf(read.Key, read.Values[^1]);
+        return history.GetAppender(read.Key, read.Values[^1]);
     }
 
     private static Dependency CreateWriteRead(ListHistory history, int writer, int reader, ReadStep read) => new(
@@ -98,7 +98,7 @@ internal static class Dependencies
 
     private static Dependency CreateReadWrite(ListHistory history, int reader, ReadStep read, int value)
     {
-        var writer = history.AppenderOf(read.Key, value)!.Value;
+        var writer = history.GetAppender(read.Key, value)!.Value;
         return new Dependency(
             reader,
             writer,

@@ -33,7 +33,7 @@ internal static class DirectAnomalies
         {
             var name = history.Transactions[reader].Name;
             int[] appended = [.. OwnAppends(history.Transactions[reader], read).Select(append => append.Value)];
-            int[] ownSeen = [.. read.Values.Distinct().Where(value => history.AppenderOf(read.Key, value) == reader)];
+            int[] ownSeen = [.. read.Values.Distinct().Where(value => history.GetAppender(read.Key, value) == reader)];
             int[] early = [.. ownSeen.Except(appended)];
             if (early.Length > 0)
             {
@@ -56,7 +56,7 @@ internal static class DirectAnomalies
     private static IEnumerable<Anomaly> FindGarbage(ListHistory history, int reader, ReadStep read)
     {
         var name = history.Transactions[reader].Name;
-        foreach (var value in read.Values.Where(value => history.AppenderOf(read.Key, value) is null).Take(1))
+        foreach (var value in read.Values.Where(value => history.GetAppender(read.Key, value) is null).Take(1))
         {
             yield return new Anomaly(
                 AnomalyKind.Garbage, [reader], $"{name} read {value} in {read.Key}, which no transaction appended.");
@@ -83,7 +83,7 @@ internal static class DirectAnomalies
     private static IEnumerable<Anomaly> FindAbortedReads(ListHistory history, int reader, ReadStep read) =>
         from value in read.Values
         where history.IsAborted(read.Key, value)
-        let writer = history.AppenderOf(read.Key, value)!.Value
+        let writer = history.GetAppender(read.Key, value)!.Value
         select new Anomaly(
             AnomalyKind.G1a,
             [writer, reader],
@@ -94,7 +94,7 @@ internal static class DirectAnomalies
     {
         if (history.FinalAfter(reader, read) is { } final)
         {
-            var writer = history.AppenderOf(final.Key, final.Value)!.Value;
+            var writer = history.GetAppender(final.Key, final.Value)!.Value;
             yield return new Anomaly(
                 AnomalyKind.G1b,
                 [writer, reader],
@@ -105,7 +105,7 @@ internal static class DirectAnomalies
 
     private static IEnumerable<Anomaly> FindDirtyUpdates(ListHistory history, string key)
     {
-        var order = history.Orders[key].Where(value => history.AppenderOf(key, value) is not null).ToArray();
+        var order = history.Orders[key].Where(value => history.GetAppender(key, value) is not null).ToArray();
         var abortedIndex = Array.FindIndex(order, value => history.IsAborted(key, value));
         if (abortedIndex < 0)
         {
@@ -115,8 +115,8 @@ internal static class DirectAnomalies
         var committedIndex = Array.FindIndex(order, abortedIndex, value => history.IsCommitted(key, value));
         if (committedIndex >= 0)
         {
-            var abortedWriter = history.AppenderOf(key, order[abortedIndex])!.Value;
-            var committedWriter = history.AppenderOf(key, order[committedIndex])!.Value;
+            var abortedWriter = history.GetAppender(key, order[abortedIndex])!.Value;
+            var committedWriter = history.GetAppender(key, order[committedIndex])!.Value;
             yield return new Anomaly(
                 AnomalyKind.DirtyUpdate,
                 [abortedWriter, committedWriter],

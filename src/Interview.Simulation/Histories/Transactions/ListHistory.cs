@@ -46,16 +46,16 @@ internal sealed class ListHistory
     public ImmutableSortedDictionary<string, ImmutableArray<int>> Orders { get; }
 
     /// <summary>Returns the index of the transaction that appended a value, or null.</summary>
-    public int? AppenderOf(string key, int value) =>
+    public int? GetAppender(string key, int value) =>
         _appender.TryGetValue((key, value), out var transaction) ? transaction : null;
 
     /// <summary>Whether the transaction that appended a value aborted.</summary>
     public bool IsAborted(string key, int value) =>
-        AppenderOf(key, value) is { } transaction && Transactions[transaction].End == OperationEnd.Failed;
+        GetAppender(key, value) is { } transaction && Transactions[transaction].End == OperationEnd.Failed;
 
     /// <summary>Whether the transaction that appended a value is known to have committed.</summary>
     public bool IsCommitted(string key, int value) =>
-        AppenderOf(key, value) is { } transaction && Transactions[transaction].End == OperationEnd.Returned;
+        GetAppender(key, value) is { } transaction && Transactions[transaction].End == OperationEnd.Returned;
 
     /// <summary>Returns the writer's final append if a read saw an intermediate version; otherwise null.</summary>
     public AppendStep? FinalAfter(int reader, ReadStep read)
@@ -65,7 +65,7 @@ internal sealed class ListHistory
             return null;
         }
 
-        if (AppenderOf(read.Key, read.Values[^1]) is not { } writer || writer == reader)
+        if (GetAppender(read.Key, read.Values[^1]) is not { } writer || writer == reader)
         {
             return null;
         }
@@ -77,7 +77,7 @@ internal sealed class ListHistory
     /// <summary>Whether a list's longest read has only distinct values that were actually appended.</summary>
     public bool HasOrder(string key) =>
         Orders[key].Distinct().Count() == Orders[key].Length
-        && Orders[key].All(value => AppenderOf(key, value) is not null);
+        && Orders[key].All(value => GetAppender(key, value) is not null);
 
     /// <summary>Whether a read is a prefix of its list's longest read.</summary>
     public bool IsInOrder(ReadStep read) => Orders[read.Key].AsSpan().StartsWith(read.Values.AsSpan());

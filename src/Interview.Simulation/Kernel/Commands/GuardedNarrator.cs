@@ -35,5 +35,5 @@ internal sealed class GuardedNarrator<TState> : INarrator<TState, GuardedCommand
     public Trace Build() => _writer.Build();
 
     private void SetState(TState before, TState after) =>
-        _writer.SetState(_system.TimeOf(before, after), lane => _system.Shown(after, lane));
+        _writer.SetState(_system.GetTime(before, after), lane => _system.Shown(after, lane));
 }

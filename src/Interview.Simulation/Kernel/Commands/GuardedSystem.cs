@@ -79,7 +79,7 @@ internal abstract class GuardedSystem<TState>(params ImmutableArray<Lane> lanes)
     /// <summary>Returns a step's virtual time in microseconds, or null for an untimed system.</summary>
     /// <param name="before">The state before it.</param>
     /// <param name="after">The state after it.</param>
-    public virtual long? TimeOf(TState before, TState after) => null;
+    public virtual long? GetTime(TState before, TState after) => null;
 
     /// <summary>Records any events that precede the first step.</summary>
     public virtual void Begin(TraceWriter writer)

@@ -50,7 +50,7 @@ public interface IModel
 
     /// <summary>Counts all runs, and those that violate a property, exactly and without enumerating them.</summary>
     /// <param name="property">The name of one of the <see cref="Properties"/>.</param>
-    /// <param name="mostStates">
+    /// <param name="maxStates">
     /// The maximum states to visit, from 1 to <see cref="ExploreOptions.LargestBudget"/>.
     /// </param>
     /// <param name="cancel">Ends the count early, with the numbers unknown.</param>
@@ -60,7 +60,7 @@ public interface IModel
     /// any state violates the property (Always, Never), or if it ends without satisfying it (Eventually, Reachable).
     /// For programs, <see cref="Programs.Counting"/> defines what counts as a run.
     /// </remarks>
-    RunCount Count(string property, int mostStates, CancellationToken cancel);
+    RunCount Count(string property, int maxStates, CancellationToken cancel);
 }
 
 /// <summary>The name and kind of a model's property.</summary>

@@ -68,8 +68,8 @@ public sealed class Model<TState, TAction>(
     }
 
     /// <inheritdoc/>
-    public RunCount Count(string property, int mostStates, CancellationToken cancel) =>
-        new RunCounter<TState, TAction>(system, GetProperty(property), mostStates, cancel).Count();
+    public RunCount Count(string property, int maxStates, CancellationToken cancel) =>
+        new RunCounter<TState, TAction>(system, GetProperty(property), maxStates, cancel).Count();
 
     private Playback<TState, TAction> ReplayChoices(IReadOnlyList<ushort> choices)
     {

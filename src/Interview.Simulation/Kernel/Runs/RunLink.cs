@@ -14,7 +14,7 @@ namespace Interview.Simulation.Kernel.Runs;
 public static class RunLink
 {
     /// <summary>The maximum link length in characters, because links are untrusted input.</summary>
-    public const int MostLength = 2_000;
+    public const int MaxLength = 2_000;
 
     internal const int Format = 1;
     internal const string Digits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
@@ -49,14 +49,14 @@ public static class RunLink
     /// <summary>Decodes a run ID from a link.</summary>
     /// <param name="text">A string produced by <see cref="Write"/>.</param>
     /// <exception cref="FormatException">
-    /// The link is malformed or longer than <see cref="MostLength"/>. The message gives the one-based position and what
+    /// The link is malformed or longer than <see cref="MaxLength"/>. The message gives the one-based position and what
     /// was expected. An unknown format version fails at position 1.
     /// </exception>
     public static RunId Read(string text)
     {
-        if (text.Length > MostLength)
+        if (text.Length > MaxLength)
         {
-            throw RunLinkReader.Fault(MostLength, $"expected the end, as a link has at most {MostLength} characters");
+            throw RunLinkReader.Fault(MaxLength, $"expected the end, as a link has at most {MaxLength} characters");
         }
 
         var run = new RunLinkReader(text).Read();

@@ -136,7 +136,7 @@ internal sealed class LassoSearch<TState, TAction>(
         [.. Seen.PathTo(index).Select(state => new GraphEdge(state, GraphEdge.Unforced))];
 
     private Path<TState, TAction> Follow(List<GraphEdge> steps, int? loopStart) => Space.Follow(
-        [.. steps.Select(step => Seen.FingerprintOf(step.Target))],
+        [.. steps.Select(step => Seen.GetFingerprint(step.Target))],
         loopStart,
         (taken, action) => _processes is null || MatchesProcess(steps[taken + 1], action));
 

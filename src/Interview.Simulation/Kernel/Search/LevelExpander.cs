@@ -75,7 +75,7 @@ internal sealed class LevelExpander<TState, TAction>(
     {
         while (merged < ready)
         {
-            var part = PartOf(merged);
+            var part = GetPart(merged);
             if (part.IsFull)
             {
                 return false;
@@ -97,16 +97,16 @@ internal sealed class LevelExpander<TState, TAction>(
         while (!_isStopped && batch.Claim() is { } number)
         {
             var states = (number * StatesPerPart)..Math.Min((number + 1) * StatesPerPart, batch.Level.Count);
-            PartOf(number).Start(threadSpace, knownStates, batch.Room);
-            PartOf(number).Expand(batch.Level, states, batch.Index, cancel);
-            if (PartOf(number).IsFull)
+            GetPart(number).Start(threadSpace, knownStates, batch.Room);
+            GetPart(number).Expand(batch.Level, states, batch.Index, cancel);
+            if (GetPart(number).IsFull)
             {
                 _isStopped = true;
             }
         }
     }
 
-    private LevelPart<TState, TAction> PartOf(int number) => _parts[number % _parts.Length];
+    private LevelPart<TState, TAction> GetPart(int number) => _parts[number % _parts.Length];
 
     private StateSpace<TState, TAction>[] CreateWorkers()
     {

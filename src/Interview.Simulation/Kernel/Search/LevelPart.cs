@@ -153,7 +153,7 @@ internal sealed class LevelPart<TState, TAction>
         var localIndex = _foundInChunk.Find(next.Fingerprint);
         if (localIndex != SeenStates.None)
         {
-            return !Found[_foundInChunk.ParentOf(localIndex)].State.Equals(next.State);
+            return !Found[_foundInChunk.GetParent(localIndex)].State.Equals(next.State);
         }
 
         _foundInChunk.Add(next.Fingerprint, _found.Count);

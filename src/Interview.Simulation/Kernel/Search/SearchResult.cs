@@ -39,7 +39,7 @@ internal sealed class SearchResult<TState, TAction>
 
     /// <summary>Returns the fingerprints on a shortest path to a state, or null for None.</summary>
     public ulong[]? PathTo(int index) =>
-        index == SeenStates.None ? null : [.. _search.Seen.PathTo(index).Select(_search.Seen.FingerprintOf)];
+        index == SeenStates.None ? null : [.. _search.Seen.PathTo(index).Select(_search.Seen.GetFingerprint)];
 
     /// <summary>Creates a property's verdict from the path to its deciding state, if any.</summary>
     public Verdict<TState, TAction> Verdict(Property<TState> property, ulong[]? way) =>

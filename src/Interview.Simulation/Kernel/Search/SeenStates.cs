@@ -30,12 +30,12 @@ internal sealed class SeenStates
 
     public Snapshot Now => new(this);
 
-    public ulong FingerprintOf(int index) => _fingerprints[index];
+    public ulong GetFingerprint(int index) => _fingerprints[index];
 
-    public int ParentOf(int index) => _parents[index];
+    public int GetParent(int index) => _parents[index];
 
     /// <summary>Returns the index of a visited state, or <see cref="None"/> if it is new.</summary>
-    public int Find(ulong fingerprint) => _slots[SlotOf(fingerprint)] - 1;
+    public int Find(ulong fingerprint) => _slots[GetSlot(fingerprint)] - 1;
 
     public int Add(ulong fingerprint, int parent)
     {
@@ -47,7 +47,7 @@ internal sealed class SeenStates
         var index = Count;
         _fingerprints[index] = fingerprint;
         _parents[index] = parent;
-        _slots[SlotOf(fingerprint)] = index + 1;
+        _slots[GetSlot(fingerprint)] = index + 1;
         Count++;
         return index;
     }
@@ -71,17 +71,17 @@ internal sealed class SeenStates
         return path;
     }
 
-    private static int HomeSlotOf(ulong fingerprint, int slotBits) =>
+    private static int GetHomeSlot(ulong fingerprint, int slotBits) =>
         (int)(unchecked(fingerprint * Golden) >> (64 - slotBits));
 
     private static int Capacity(int slotBits) => (1 << slotBits) / 4 * 3;
 
     /// <summary>The slot that holds a fingerprint, or the empty one where it belongs.</summary>
-    private int SlotOf(ulong fingerprint)
+    private int GetSlot(ulong fingerprint)
     {
         var slots = _slots;
         var fingerprints = _fingerprints;
-        var slot = HomeSlotOf(fingerprint, _slotBits);
+        var slot = GetHomeSlot(fingerprint, _slotBits);
         while (slots[slot] != 0 && fingerprints[slots[slot] - 1] != fingerprint)
         {
             slot = (slot + 1) & (slots.Length - 1);
@@ -99,7 +99,7 @@ internal sealed class SeenStates
         _slots = slots;
         for (var index = 0; index < Count; index++)
         {
-            var slot = HomeSlotOf(_fingerprints[index], _slotBits);
+            var slot = GetHomeSlot(_fingerprints[index], _slotBits);
             while (slots[slot] != 0)
             {
                 slot = (slot + 1) & (slots.Length - 1);
@@ -125,7 +125,7 @@ internal sealed class SeenStates
             Span<ulong> homeFingerprints = stackalloc ulong[indexes.Length];
             for (var i = 0; i < indexes.Length; i++)
             {
-                indexes[i] = _slots[HomeSlotOf(fingerprints[i], _slotBits)];
+                indexes[i] = _slots[GetHomeSlot(fingerprints[i], _slotBits)];
             }
 
             for (var i = 0; i < indexes.Length; i++)
@@ -158,7 +158,7 @@ internal sealed class SeenStates
 
         private int Probe(ulong fingerprint)
         {
-            for (var slot = HomeSlotOf(fingerprint, _slotBits); ; slot = (slot + 1) & (_slots.Length - 1))
+            for (var slot = GetHomeSlot(fingerprint, _slotBits); ; slot = (slot + 1) & (_slots.Length - 1))
             {
                 var index = _slots[slot] - 1;
                 if (!Contains(index))

@@ -36,12 +36,12 @@ public sealed class StateGraph
 
     /// <summary>Returns a state's successors.</summary>
     internal ReadOnlySpan<int> Targets(int state) =>
-        CollectionsMarshal.AsSpan(_targets)[StartOf(state)..StartOf(state + 1)];
+        CollectionsMarshal.AsSpan(_targets)[GetStart(state)..GetStart(state + 1)];
 
     /// <summary>The steps from a state.</summary>
     internal IEnumerable<GraphEdge> Steps(int state)
     {
-        for (var i = StartOf(state); i < StartOf(state + 1); i++)
+        for (var i = GetStart(state); i < GetStart(state + 1); i++)
         {
             yield return new(_targets[i], _processes.Count == 0 ? GraphEdge.Unforced : _processes[i]);
         }
@@ -114,7 +114,7 @@ public sealed class StateGraph
         return null;
     }
 
-    private int StartOf(int state) => state < _starts.Count ? _starts[state] : _targets.Count;
+    private int GetStart(int state) => state < _starts.Count ? _starts[state] : _targets.Count;
 }
 
 /// <summary>A step of a <see cref="StateGraph"/>.</summary>

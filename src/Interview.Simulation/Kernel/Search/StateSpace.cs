@@ -81,16 +81,16 @@ internal sealed class StateSpace<TState, TAction>
     /// <summary>Finds a run of real states through the states or orbits with the given fingerprints.</summary>
     /// <param name="fingerprints">The fingerprints along the path.</param>
     /// <param name="loopStart">The index of the state that the path loops back to, or null.</param>
-    /// <param name="isMeant">Selects the action for a step index when several lead to the same state.</param>
+    /// <param name="actionFilter">Selects the action for a step index when several lead to the same state.</param>
     /// <remarks>
     /// The first fingerprint is the initial state's. Under symmetry, one pass around a loop can end in a permuted
     /// state, so the loop repeats until a real state recurs.
     /// </remarks>
     public Path<TState, TAction> Follow(
-        IReadOnlyList<ulong> fingerprints, int? loopStart, Func<int, TAction, bool>? isMeant = null)
+        IReadOnlyList<ulong> fingerprints, int? loopStart, Func<int, TAction, bool>? actionFilter = null)
     {
         var path = new PathBuilder<TState, TAction>(System, Begin);
-        StepThrough(path, fingerprints.Skip(1), isMeant);
+        StepThrough(path, fingerprints.Skip(1), actionFilter);
         if (loopStart is not { } start)
         {
             return path.Build();
@@ -107,18 +107,18 @@ internal sealed class StateSpace<TState, TAction>
                 }
             }
 
-            StepThrough(path, loopFingerprints, isMeant: null);
+            StepThrough(path, loopFingerprints, actionFilter: null);
         }
     }
 
     private void StepThrough(
-        PathBuilder<TState, TAction> path, IEnumerable<ulong> fingerprints, Func<int, TAction, bool>? isMeant)
+        PathBuilder<TState, TAction> path, IEnumerable<ulong> fingerprints, Func<int, TAction, bool>? actionFilter)
     {
         foreach (var fingerprint in fingerprints)
         {
             var hasStepped = path.TryStep((action, next) =>
                 System.Fingerprint(Canonicalize(next)) == fingerprint
-                && (isMeant is null || isMeant(path.Length, action)));
+                && (actionFilter is null || actionFilter(path.Length, action)));
             if (!hasStepped)
             {
                 throw new InvalidOperationException(

@@ -19,12 +19,12 @@ internal sealed class Shape
         IsCode = type.IsPointer || type.IsAssignableTo(typeof(Delegate)) || type.IsAssignableTo(typeof(MemberInfo));
         Fields = type.IsPrimitive || IsCode ? [] : [.. FieldsOf(type)];
         Links = [.. Fields.Where(field => HoldsObjects(field.FieldType))];
-        Bytes = type.IsPrimitive ? SizeOf(type) : Fields.Sum(field => InlineSizeOf(field.FieldType));
+        Bytes = type.IsPrimitive ? SizeOf(type) : Fields.Sum(field => GetInlineSize(field.FieldType));
         Bytes *= type.GetCustomAttribute<InlineArrayAttribute>()?.Length ?? 1;
         if (type.IsArray)
         {
             var itemType = type.GetElementType()!;
-            ItemBytes = InlineSizeOf(itemType);
+            ItemBytes = GetInlineSize(itemType);
             HasLinkedItems = HoldsObjects(itemType);
         }
     }
@@ -62,7 +62,7 @@ internal sealed class Shape
 
     private static bool HoldsObjects(Type type) => type.IsValueType ? Of(type).Links.Length > 0 : !type.IsPointer;
 
-    private static int InlineSizeOf(Type type) => type.IsValueType ? Of(type).Bytes : ReferenceBytes;
+    private static int GetInlineSize(Type type) => type.IsValueType ? Of(type).Bytes : ReferenceBytes;
 
     private static int SizeOf(Type primitive) =>
         primitive == typeof(nint) || primitive == typeof(nuint)

@@ -24,7 +24,7 @@ internal sealed class BackupSandbox(SandboxPlan plan, SandboxRun run) : SandboxS
         WriteMicroseconds = 900_000,
         HeartbeatMicroseconds = 400_000,
         SuspicionMicroseconds = SuspicionMs * 1000,
-        MostFailovers = int.MaxValue,
+        MaxFailovers = int.MaxValue,
     });
 
     public override IReadOnlyList<string> Names { get; } = CreateNames("S", plan.Servers, "M", "the writer");

@@ -28,7 +28,7 @@ internal sealed class ArrivalSystem(ArrivalModel model) : GuardedSystem<ArrivalS
     {
         for (var number = 1; number <= model.Events; number++)
         {
-            var sender = SenderOf(number);
+            var sender = GetSender(number);
             writer.Send(sender, Store, $"{number}", $"The {Lanes[sender].Id} sends quantity {number}.");
             writer.SetData(new ArrivalEvent(number));
             writer.SetMessageLabel($"quantity {number}");
@@ -51,11 +51,11 @@ internal sealed class ArrivalSystem(ArrivalModel model) : GuardedSystem<ArrivalS
         foreach (var number in Enumerable.Range(1, model.Events).Where(number => (state.Flying & (1 << number)) != 0))
         {
             yield return Arrive(state, number);
-            yield return Resent($"quantity {number}", state, afterLoss, (SenderOf(number), Store, $"{number}"));
+            yield return Resent($"quantity {number}", state, afterLoss, (GetSender(number), Store, $"{number}"));
         }
     }
 
-    private int SenderOf(int number) => number == model.Device ? Tablet : Phone;
+    private int GetSender(int number) => number == model.Device ? Tablet : Phone;
 
     private GuardedCommand<ArrivalState> Arrive(ArrivalState state, int number)
     {

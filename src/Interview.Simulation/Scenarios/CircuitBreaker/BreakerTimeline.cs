@@ -35,10 +35,10 @@ public sealed record BreakerTimeline(
             return [];
         }
 
-        return model.Pool is { } pool ? [.. StaysOf(pool)] : [.. StaysOf(model)];
+        return model.Pool is { } pool ? [.. GetStays(pool)] : [.. GetStays(model)];
     }
 
-    private static IEnumerable<BreakerStay> StaysOf(SharedPoolRun pool)
+    private static IEnumerable<BreakerStay> GetStays(SharedPoolRun pool)
     {
         var starts = pool.PhaseChanges.Prepend((At: 0, Phase: BreakerPhase.Closed));
         var ends = pool.PhaseChanges.Select(change => change.At).Append(pool.End);
@@ -50,7 +50,7 @@ public sealed record BreakerTimeline(
     /// Returns the breaker's phases: open when tripped, half-open from a probe on, and closed once enough probes
     /// succeed.
     /// </summary>
-    private static IEnumerable<BreakerStay> StaysOf(CircuitBreakerModel model)
+    private static IEnumerable<BreakerStay> GetStays(CircuitBreakerModel model)
     {
         var phase = BreakerPhase.Closed;
         var since = 0.0;

@@ -56,9 +56,9 @@ public sealed class CounterMergeModel
 
     public long B => ValuesOfB[^1];
 
-    public FormulaStep StepOfA => StepOf("A", "B", ValuesOfA, ValuesOfB[0], AddedByA);
+    public FormulaStep StepOfA => GetStep("A", "B", ValuesOfA, ValuesOfB[0], AddedByA);
 
-    public FormulaStep StepOfB => StepOf("B", "A", ValuesOfB, ValuesOfA[0], AddedByB);
+    public FormulaStep StepOfB => GetStep("B", "A", ValuesOfB, ValuesOfA[0], AddedByB);
 
     private (ImmutableArray<long> OfA, ImmutableArray<long> OfB, ImmutableArray<long> Outcomes) MergeLww() =>
         SimulateMerges(
@@ -102,7 +102,7 @@ public sealed class CounterMergeModel
         }
     }
 
-    private FormulaStep StepOf(string own, string other, ImmutableArray<long> values, long received, long added) =>
+    private FormulaStep GetStep(string own, string other, ImmutableArray<long> values, long received, long added) =>
         Kind switch
         {
             CounterMergeScenario.Lww => new FormulaStep(

@@ -48,32 +48,32 @@ internal sealed class DocEditorTrace
         var first = _model.IsALast ? B : A;
         var last = _model.IsALast ? A : B;
         var saved = SendDraft(first);
-        _trace.Receive(Server, saved, "The server stores it as revision 2.", Text(DraftOf(first)));
+        _trace.Receive(Server, saved, "The server stores it as revision 2.", Text(GetDraft(first)));
         saved = SendDraft(last);
         if (_model.IsChecked)
         {
             _trace.Receive(Server, saved, "The server rejects it: revision 1 is no longer the newest.");
-            Answer(last, $"{NameOf(last)} is notified of the conflict and gets the new text.");
-            Answer(first, $"{NameOf(first)} is told that its text is stored.");
+            Answer(last, $"{GetName(last)} is notified of the conflict and gets the new text.");
+            Answer(first, $"{GetName(first)} is told that its text is stored.");
         }
         else
         {
-            _trace.Receive(Server, saved, "The server overwrites revision 2 with it.", Text(DraftOf(last)));
-            Answer(first, $"{NameOf(first)} loads the text.");
-            Answer(last, $"{NameOf(last)} is told that its text is stored.");
+            _trace.Receive(Server, saved, "The server overwrites revision 2 with it.", Text(GetDraft(last)));
+            Answer(first, $"{GetName(first)} loads the text.");
+            Answer(last, $"{GetName(last)} is told that its text is stored.");
         }
     }
 
     private int SendDraft(int author) =>
-        _trace.Add(author, TraceEventKind.Send, $"{NameOf(author)} saves {DraftOf(author)}, based on revision 1.");
+        _trace.Add(author, TraceEventKind.Send, $"{GetName(author)} saves {GetDraft(author)}, based on revision 1.");
 
-    private string DraftOf(int author) => author == A ? _model.DraftOfA : _model.DraftOfB;
+    private string GetDraft(int author) => author == A ? _model.DraftOfA : _model.DraftOfB;
 
-    private static string NameOf(int author) => author == A ? "A" : "B";
+    private static string GetName(int author) => author == A ? "A" : "B";
 
     private void Answer(int author, string text)
     {
-        var sent = _trace.Add(Server, TraceEventKind.Send, $"The server answers {NameOf(author)}.");
+        var sent = _trace.Add(Server, TraceEventKind.Send, $"The server answers {GetName(author)}.");
         _trace.Receive(author, sent, text, Text(_model.TextOfA));
     }
 

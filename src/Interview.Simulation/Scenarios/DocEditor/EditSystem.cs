@@ -30,8 +30,8 @@ internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(C
         new(
             "no-edit-vanishes",
             state => GetOutcome(state) is not { } end || end.Kept + end.Refused == 2,
-            state => $"The text should be {Model.Intended}, but A sees {TextOf(state, A)} and B sees "
-                + $"{TextOf(state, B)}. No one gets an error."),
+            state => $"The text should be {Model.Intended}, but A sees {GetText(state, A)} and B sees "
+                + $"{GetText(state, B)}. No one gets an error."),
         new(
             "replicas-equal",
             state => GetOutcome(state)?.AreEqual != false,
@@ -50,7 +50,7 @@ internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(C
         }
     }
 
-    public override IEnumerable<StateChange> Shown(EditState state, int lane) => [new("text", TextOf(state, lane))];
+    public override IEnumerable<StateChange> Shown(EditState state, int lane) => [new("text", GetText(state, lane))];
 
     public override IEnumerable<GuardedCommand<EditState>> Commands(EditState state) =>
         [.. Steps(state, A), .. Steps(state, B)];
@@ -70,16 +70,16 @@ internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(C
     private DocEditorModel? GetOutcome(EditState state) =>
         !state.IsInTurn && state.Edits.All(edit => edit == Arrived) ? _outcomes[state.Last] : null;
 
-    private string DraftOf(int author) => author == A ? Model.DraftOfA : Model.DraftOfB;
+    private string GetDraft(int author) => author == A ? Model.DraftOfA : Model.DraftOfB;
 
-    private string TextOf(EditState state, int lane)
+    private string GetText(EditState state, int lane)
     {
         if (lane == Server)
         {
             return state.Edits.Count(edit => edit == Arrived) switch
             {
                 0 => DocEditorModel.Base,
-                1 => DraftOf(state.Last),
+                1 => GetDraft(state.Last),
                 _ => GetOutcome(state)?.TextOfA ?? Model.Intended,
             };
         }
@@ -88,12 +88,12 @@ internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(C
         var hasOtherArrived = state.Edits[other] == Arrived;
         if (state.Edits[lane] == NotMade)
         {
-            return hasOtherArrived ? DraftOf(other) : DocEditorModel.Base;
+            return hasOtherArrived ? GetDraft(other) : DocEditorModel.Base;
         }
 
         if (!hasOtherArrived)
         {
-            return DraftOf(lane);
+            return GetDraft(lane);
         }
 
         if (state.IsInTurn)
@@ -103,7 +103,7 @@ internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(C
 
         if (state.Edits[lane] == InFlight && Model.IsSaved)
         {
-            return DraftOf(lane);
+            return GetDraft(lane);
         }
 
         var outcome = _outcomes[state.Last];
@@ -143,12 +143,12 @@ internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(C
         var other = 1 - author;
         if (!Model.IsSaved)
         {
-            var receiveText = $"{Lanes[other].Id} applies the edit from {who}, and has {TextOf(after, other)}.";
+            var receiveText = $"{Lanes[other].Id} applies the edit from {who}, and has {GetText(after, other)}.";
             writer.Receive(other, who, receiveText);
             return;
         }
 
-        var text = TextOf(after, Server);
+        var text = GetText(after, Server);
         var isRefused = Model.IsChecked && GetOutcome(after) is not null;
         var result = isRefused
             ? $"The server rejects the text from {who}: it's based on an old version."

@@ -77,7 +77,7 @@ public abstract class BreakDrill
     private protected abstract BreakSearch Find();
 
     /// <summary>Returns the ID of this scenario's run with the given settings and choices.</summary>
-    private protected RunId IdOf(Settings settings, params ReadOnlySpan<ushort> choices) =>
+    private protected RunId GetId(Settings settings, params ReadOnlySpan<ushort> choices) =>
         new(Scenario.Id, Scenario.Version, settings.Query, Seed: 1, [.. choices]);
 }
 

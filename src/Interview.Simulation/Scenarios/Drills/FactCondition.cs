@@ -39,14 +39,14 @@ public sealed record FactCondition
                 "<" => $"less than {_value}",
                 _ => _value,
             };
-            return Fact.Unit.Length > 0 ? $"{words} {Fact.UnitOf(_value)}" : words;
+            return Fact.Unit.Length > 0 ? $"{words} {Fact.GetUnit(_value)}" : words;
         }
     }
 
     /// <summary>Parses a condition on a fact's value.</summary>
     /// <param name="fact">The fact that the condition tests.</param>
     /// <param name="text">
-    /// A value that <see cref="FactValue.IsSaidBy"/> accepts, or one of <c>&gt;= &lt;= &gt; &lt;</c> followed by a
+    /// A value that <see cref="FactValue.IsMatchedBy"/> accepts, or one of <c>&gt;= &lt;= &gt; &lt;</c> followed by a
     /// number.
     /// </param>
     /// <exception cref="FormatException">The value is missing, or a comparison's operand isn't a number.</exception>
@@ -76,7 +76,7 @@ public sealed record FactCondition
     {
         if (_comparison.Length == 0)
         {
-            return value.IsSaidBy(_value);
+            return value.IsMatchedBy(_value);
         }
 
         var order = NumberText.Read(value.Text)?.ComparedWith(NumberText.Read(_value)!);

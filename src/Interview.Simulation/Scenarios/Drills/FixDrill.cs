@@ -91,7 +91,7 @@ public sealed class FixDrill
         var conflict = changesBySetting.FirstOrDefault(group => group.Skip(1).Any());
         if (conflict is not null)
         {
-            return $"Two of these conflict: both set {LabelOf(conflict.Key)}.";
+            return $"Two of these conflict: both set {GetLabel(conflict.Key)}.";
         }
 
         return Settings.With(changes).Notices.FirstOrDefault();
@@ -156,7 +156,7 @@ public sealed class FixDrill
     private ImmutableArray<KeyValuePair<string, string>> Changes(ImmutableArray<int> set) =>
         [.. set.SelectMany(index => Offered[index].Pairs)];
 
-    private string LabelOf(string name) =>
+    private string GetLabel(string name) =>
         Scenario.Parameters.FirstOrDefault(parameter => AreEqual(parameter.Name, name))?.Label ?? name;
 
     private static bool AreEqual(string left, string right) => string.Equals(left, right, StringComparison.Ordinal);

@@ -41,6 +41,6 @@ public sealed class PredictDrill
     public Fact Answer => _answer.Value;
 
     /// <summary>Determines whether the learner's answer matches the fact's value.</summary>
-    /// <param name="said">The learner's answer. See <see cref="FactValue.IsSaidBy"/>.</param>
-    public bool IsRight(string said) => Answer.Value.IsSaidBy(said);
+    /// <param name="said">The learner's answer. See <see cref="FactValue.IsMatchedBy"/>.</param>
+    public bool IsRight(string said) => Answer.Value.IsMatchedBy(said);
 }

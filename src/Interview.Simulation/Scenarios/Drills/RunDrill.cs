@@ -11,7 +11,7 @@ namespace Interview.Simulation.Scenarios.Drills;
 public sealed class RunDrill : BreakDrill
 {
     /// <summary>The maximum number of steps in a submitted run.</summary>
-    public const int MostSteps = 400;
+    public const int MaxSteps = 400;
 
     private const int MaxStates = 60_000;
 
@@ -53,9 +53,9 @@ public sealed class RunDrill : BreakDrill
             return "This run's settings don't match the question's.";
         }
 
-        if (run.Choices.Length is 0 or > MostSteps)
+        if (run.Choices.Length is 0 or > MaxSteps)
         {
-            return $"Take at least one step, and at most {MostSteps}.";
+            return $"Take at least one step, and at most {MaxSteps}.";
         }
 
         try
@@ -93,7 +93,7 @@ public sealed class RunDrill : BreakDrill
         var model = Model;
         var options = new ExploreOptions { MaxStates = MaxStates };
         var found = model.Search(model.Properties[_property].Name, options, CancellationToken.None);
-        var shortest = found.Choices is { Length: > 0 } choices ? IdOf(Settings, choices.AsSpan()) : null;
+        var shortest = found.Choices is { Length: > 0 } choices ? GetId(Settings, choices.AsSpan()) : null;
         var judgement = shortest is null ? null : Judge(shortest);
         if (judgement is { Breaks: true })
         {

@@ -87,7 +87,7 @@ public sealed class SettingsDrill : BreakDrill
             }
 
             tried++;
-            var run = IdOf(settings);
+            var run = GetId(settings);
             if (Judge(run, settings).IsAccepted)
             {
                 // With sampled values, a solution with fewer changes may have been missed.

@@ -50,7 +50,7 @@ public sealed class FeedFanOutModel
         + $"{ProseNumber.Of(Capacity)}.";
 
     /// <summary>Returns the inserts or lookups per second caused by accounts of a given size.</summary>
-    public decimal OperationsOf(AccountSize size) => PerSecond(WorkPerDay(size));
+    public decimal GetOperations(AccountSize size) => PerSecond(WorkPerDay(size));
 
     internal void AddFacts(RunBuilder run)
     {
@@ -107,7 +107,7 @@ public sealed class FeedFanOutModel
                 $"Accounts with {ProseNumber.Of(size.Followers)} followers are {delivery}.",
                 $"{ProseNumber.Of(size.Accounts)} x {ProseNumber.Of(size.Followers)} x "
                 + $"{ProseNumber.Of(isPulled ? _visits : size.Posts, 2)} / {ProseNumber.Of(SecondsPerDay)} = "
-                + ProseNumber.Of(OperationsOf(size), 1))),
+                + ProseNumber.Of(GetOperations(size), 1))),
         ];
         return steps.IsEmpty ? [new($"No accounts are {delivery}.", "0")] : steps;
     }

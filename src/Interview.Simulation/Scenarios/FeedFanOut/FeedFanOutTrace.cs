@@ -18,8 +18,8 @@ internal static class FeedFanOutTrace
         var total = 0m;
         foreach (var (i, size) in model.Sizes.Index())
         {
-            total += model.OperationsOf(size);
-            AddTier(trace, i + 1, size, model.OperationsOf(size), new StateChange("total", ProseNumber.Of(total, 1)));
+            total += model.GetOperations(size);
+            AddTier(trace, i + 1, size, model.GetOperations(size), new StateChange("total", ProseNumber.Of(total, 1)));
         }
 
         trace.Add(Feeds, model.Holds ? TraceEventKind.Local : TraceEventKind.Violation, model.Reason);

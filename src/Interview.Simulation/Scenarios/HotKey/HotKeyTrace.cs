@@ -71,7 +71,7 @@ internal static class HotKeyTrace
 
         if (!isHot)
         {
-            Route(trace, model, key, model.Loads.ShardOf(rank));
+            Route(trace, model, key, model.Loads.GetShard(rank));
             return;
         }
 

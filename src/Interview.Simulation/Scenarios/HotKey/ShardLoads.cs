@@ -41,14 +41,14 @@ public sealed class ShardLoads
         _otherKeyLoads = [.. new double[_dedicated], .. tail];
         for (var rank = model.HotKeys + 1; rank <= MaxHotKeys; rank++)
         {
-            _otherKeyLoads[ShardOf(rank)] += model.Law.ShareOf(rank);
+            _otherKeyLoads[GetShard(rank)] += model.Law.ShareOf(rank);
         }
 
         for (var rank = 1; rank <= model.HotKeys; rank++)
         {
             var byLoad = Enumerable.Range(0, model.Shards).OrderBy(GetTotalLoad).Take(model.Parts).ToArray();
             var leastLoaded = Enumerable.Range(0, model.Parts).Select(part => byLoad[part % model.Shards]);
-            _subKeyShards.Add(model.Parts == 1 ? [ShardOf(rank)] : [.. leastLoaded]);
+            _subKeyShards.Add(model.Parts == 1 ? [GetShard(rank)] : [.. leastLoaded]);
             foreach (var shard in _subKeyShards[^1])
             {
                 _hotKeyLoads[shard] += model.Law.ShareOf(rank) * (1 - model.Absorbed) / model.Parts;
@@ -89,7 +89,7 @@ public sealed class ShardLoads
 
     /// <summary>Returns the zero-based shard of a key.</summary>
     /// <param name="rank">The key's rank, from 1.</param>
-    internal int ShardOf(int rank)
+    internal int GetShard(int rank)
     {
         if (rank <= _dedicated)
         {
@@ -116,7 +116,7 @@ public sealed class ShardLoads
         var rank = _model.Law.Draw(random);
         if (rank > _model.HotKeys)
         {
-            return ShardOf(rank) == Hottest;
+            return GetShard(rank) == Hottest;
         }
 
         if (random.Happens(_model.Absorbed))
@@ -142,7 +142,7 @@ public sealed class ShardLoads
     private int FindOwner(int rank)
     {
         var hash = SplitMix64.Mix((ulong)rank);
-        return _ring?.OwnerOf(new UInt128(hash, 0)) ?? (int)(hash % (ulong)(_model.Shards - _dedicated));
+        return _ring?.GetOwner(new UInt128(hash, 0)) ?? (int)(hash % (ulong)(_model.Shards - _dedicated));
     }
 
     private HashRing CreateRing() =>

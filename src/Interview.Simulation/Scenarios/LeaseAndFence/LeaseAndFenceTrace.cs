@@ -86,7 +86,7 @@ internal sealed class LeaseAndFenceTrace
 
     private void Grant(int client, long token)
     {
-        var name = LeaseStory.NameOf(token);
+        var name = LeaseStory.GetName(token);
         _trace.AtMicroseconds ??= 0;
         if (client == B)
         {
@@ -121,7 +121,7 @@ internal sealed class LeaseAndFenceTrace
     private void Ask(StorageStep step)
     {
         var client = step.Token == LeaseStory.TokenOfA ? A : B;
-        var name = LeaseStory.NameOf(step.Token);
+        var name = LeaseStory.GetName(step.Token);
         var request = step.Kind switch
         {
             StorageStepKind.Announce => "shows its token to storage",

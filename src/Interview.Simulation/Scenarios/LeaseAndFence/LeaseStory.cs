@@ -124,13 +124,13 @@ public sealed class LeaseStory
             var after = kind switch
             {
                 StorageStepKind.Announce => storage.RecordToken(token),
-                StorageStepKind.Write => storage.Write(token, NameOf(token)),
+                StorageStepKind.Write => storage.Write(token, GetName(token)),
                 _ => storage,
             };
             var applied = kind == StorageStepKind.Write && storage.Accepts(token);
             var known = token == TokenOfB ? knownToB : null;
             var overwrites = applied && storage.Value is not null;
-            var overwritesUnread = overwrites && storage.Value != known && storage.Value != NameOf(token);
+            var overwritesUnread = overwrites && storage.Value != known && storage.Value != GetName(token);
             var lostWriter = overwritesUnread ? storage.Value : null;
             var isStale = overwrites && storage.HighestToken > token;
             steps.Add(new StorageStep(atMs, token, kind, storage, after, applied, isStale, lostWriter));
@@ -147,7 +147,7 @@ public sealed class LeaseStory
 
     /// <summary>Returns the name of the client that holds a fencing token: "A" or "B".</summary>
     /// <param name="token">33 or 34.</param>
-    internal static string NameOf(long token) => token == TokenOfA ? "A" : "B";
+    internal static string GetName(long token) => token == TokenOfA ? "A" : "B";
 
     /// <summary>Computes the timeline up to at least the given time.</summary>
     internal static LeaseStory Create(Settings settings, long minHorizonMs)

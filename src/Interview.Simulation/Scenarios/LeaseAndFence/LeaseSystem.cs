@@ -39,7 +39,7 @@ internal sealed class LeaseSystem(LeaseStory story) : GuardedSystem<LeaseState>(
             state => $"The write from {state.Lost} is gone: it was overwritten by a client that had not read it."),
     ];
 
-    public override long? TimeOf(LeaseState before, LeaseState after) => 1000 * after.AtMs;
+    public override long? GetTime(LeaseState before, LeaseState after) => 1000 * after.AtMs;
 
     public override void Begin(TraceWriter writer)
     {

@@ -41,14 +41,14 @@ internal sealed class ScriptSystem : GuardedSystem<ScriptState>
             return [new("L", "0"), new("V", $"{VectorClock.Zero(Lanes.Length)}")];
         }
 
-        var lastEvent = EventsOf(lane)[state.Done[lane] - 1];
+        var lastEvent = GetEvents(lane)[state.Done[lane] - 1];
         return GetModel(state).Stamps(lastEvent);
     }
 
     public override IEnumerable<GuardedCommand<ScriptState>> Commands(ScriptState state) =>
     [
         .. Enumerable.Range(0, Lanes.Length)
-            .Where(process => state.Done[process] < EventsOf(process).Length)
+            .Where(process => state.Done[process] < GetEvents(process).Length)
             .Select(process => RunNextEvent(state, process)),
         .. _diagram.Messages.Where(message => IsInFlight(state, message)).Select(message => Lose(state, message)),
     ];
@@ -60,13 +60,13 @@ internal sealed class ScriptSystem : GuardedSystem<ScriptState>
     private LogicalClocksModel GetModel(ScriptState state) =>
         _models[state.Lost] ??= new LogicalClocksModel(_settings, message => IsLost(state, message));
 
-    private int[] EventsOf(int process) =>
+    private int[] GetEvents(int process) =>
         [.. Enumerable.Range(0, _diagram.Events.Length).Where(index => _diagram.Events[index].Process == process)];
 
     private bool HasHappened(ScriptState state, int index)
     {
         var process = _diagram.Events[index].Process;
-        var positionInProcess = Array.IndexOf(EventsOf(process), index);
+        var positionInProcess = Array.IndexOf(GetEvents(process), index);
         return positionInProcess < state.Done[process];
     }
 
@@ -78,7 +78,7 @@ internal sealed class ScriptSystem : GuardedSystem<ScriptState>
 
     private GuardedCommand<ScriptState> RunNextEvent(ScriptState state, int process)
     {
-        var index = EventsOf(process)[state.Done[process]];
+        var index = GetEvents(process)[state.Done[process]];
         var model = GetModel(state);
         if (model.FindReceived(index) is { } received && !IsInFlight(state, received))
         {

@@ -12,7 +12,7 @@ internal static class LwwSkewTrace
     private const long MicrosecondsPerSecond = 1_000_000;
 
     /// <summary>Returns the lanes for the two replicas and the key's owner, if any.</summary>
-    public static ImmutableArray<Lane> LanesOf(LwwSkewModel model)
+    public static ImmutableArray<Lane> GetLanes(LwwSkewModel model)
     {
         ImmutableArray<Lane> replicas = [new("A", "replica"), new("B", "replica")];
         if (!model.HasOwner)
@@ -26,7 +26,7 @@ internal static class LwwSkewTrace
     public static Trace Build(LwwSkewModel model)
     {
         var writeOfBMicroseconds = (long)(model.Delay * MicrosecondsPerSecond);
-        var trace = new TraceBuilder(LanesOf(model)) { AtMicroseconds = 0 };
+        var trace = new TraceBuilder(GetLanes(model)) { AtMicroseconds = 0 };
         Write(
             trace, model, A, $"A writes; its clock shows {LwwSkewModel.FormatSeconds(model.Skew)} s at real time 0 s.");
         if (model.HasHeard)

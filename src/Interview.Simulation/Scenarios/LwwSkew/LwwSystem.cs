@@ -10,7 +10,7 @@ namespace Interview.Simulation.Scenarios.LwwSkew;
 /// The settings determine the clocks and the time between writes. A lost message is resent, because replicas
 /// periodically compare their data.
 /// </remarks>
-internal sealed class LwwSystem(LwwSkewModel model) : GuardedSystem<LwwState>(LwwSkewTrace.LanesOf(model))
+internal sealed class LwwSystem(LwwSkewModel model) : GuardedSystem<LwwState>(LwwSkewTrace.GetLanes(model))
 {
     private const int A = 0;
     private const int B = 1;

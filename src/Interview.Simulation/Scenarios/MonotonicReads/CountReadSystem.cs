@@ -20,7 +20,7 @@ internal sealed class CountReadSystem(MonotonicReadsModel model) : GuardedSystem
     private const int ReplicaA = 0;
     private const int ReplicaB = 1;
 
-    public override CountReadState Initial { get; } = new(Read: 0, Highest: 0, Seen: 0, IsDown: false, Losses: 1);
+    public override CountReadState Initial { get; } = new(Read: 0, Highest: 0, Seen: 0, IsDown: false, LossesLeft: 1);
 
     public override ImmutableArray<StateInvariant<CountReadState>> Promises { get; } =
     [
@@ -35,13 +35,14 @@ internal sealed class CountReadSystem(MonotonicReadsModel model) : GuardedSystem
 
     private bool CanPickReplica => model.Routing is MonotonicReadsScenario.Random or MonotonicReadsScenario.MaxPosition;
 
-    public override long? TimeOf(CountReadState before, CountReadState after) => SecondOf(before.Read) * 1_000_000L;
+    public override long? GetTime(CountReadState before, CountReadState after) =>
+        GetReadSecond(before.Read) * 1_000_000L;
 
     public override IEnumerable<StateChange> Shown(CountReadState state, int lane) => lane switch
     {
         Client => [new("sees", $"{state.Seen}"), new("highest", $"{state.Highest}")],
-        LaneOfA => [new("lag", $"{model.LagOf(ReplicaA)} s"), new("state", state.IsDown ? "down" : "up")],
-        _ => [new("lag", $"{model.LagOf(ReplicaB)} s")],
+        LaneOfA => [new("lag", $"{model.GetLag(ReplicaA)} s"), new("state", state.IsDown ? "down" : "up")],
+        _ => [new("lag", $"{model.GetLag(ReplicaB)} s")],
     };
 
     public override IEnumerable<GuardedCommand<CountReadState>> Commands(CountReadState state)
@@ -73,10 +74,10 @@ internal sealed class CountReadSystem(MonotonicReadsModel model) : GuardedSystem
     private static CountReadState After(CountReadState state, int value) =>
         state with { Read = state.Read + 1, Seen = value, Highest = Math.Max(state.Highest, value) };
 
-    private int SecondOf(int read) => MonotonicReadsModel.Start + (read * model.IntervalSeconds);
+    private int GetReadSecond(int read) => MonotonicReadsModel.Start + (read * model.IntervalSeconds);
 
     /// <summary>Returns the replica for the next read under a fixed routing policy.</summary>
-    private int RouteOf(CountReadState state) => model.Routing switch
+    private int GetRoutedReplica(CountReadState state) => model.Routing switch
     {
         MonotonicReadsScenario.Sticky => ReplicaA,
         MonotonicReadsScenario.StickyFailover => state.IsDown ? ReplicaB : ReplicaA,
@@ -85,17 +86,17 @@ internal sealed class CountReadSystem(MonotonicReadsModel model) : GuardedSystem
 
     private IEnumerable<GuardedCommand<CountReadState>> Ask(CountReadState state, int replica)
     {
-        var second = SecondOf(state.Read);
+        var second = GetReadSecond(state.Read);
         var name = $"the client reads from {Name(replica)} at second {second}";
         var isDown = state.IsDown && replica == ReplicaA;
-        var isRoutedElsewhere = !CanPickReplica && RouteOf(state) != replica;
+        var isRoutedElsewhere = !CanPickReplica && GetRoutedReplica(state) != replica;
         if (isDown || isRoutedElsewhere)
         {
             yield return Cannot(name, state, isDown ? "A is down." : WhyNot(replica), Client);
             yield break;
         }
 
-        var localCount = second - model.LagOf(replica);
+        var localCount = second - model.GetLag(replica);
         var forwards = model.Routing == MonotonicReadsScenario.MaxPosition && localCount < state.Highest;
         if (forwards && state.IsDown)
         {
@@ -104,7 +105,7 @@ internal sealed class CountReadSystem(MonotonicReadsModel model) : GuardedSystem
             yield break;
         }
 
-        var value = forwards ? second - model.LagOf(1 - replica) : localCount;
+        var value = forwards ? second - model.GetLag(1 - replica) : localCount;
         yield return Can(name, After(state, value), writer =>
         {
             TraceRead(writer, replica, forwards, value);
@@ -117,12 +118,12 @@ internal sealed class CountReadSystem(MonotonicReadsModel model) : GuardedSystem
     private static GuardedCommand<CountReadState> LoseAnswer(
         CountReadState state, string name, int replica, bool forwards, int value)
     {
-        if (state.Losses == 0)
+        if (state.LossesLeft == 0)
         {
             return Cannot(name, state, "This run can lose only one response.", Client, TraceEventKind.Drop);
         }
 
-        var loss = Can(name, state with { Read = state.Read + 1, Losses = 0 }, writer =>
+        var loss = Can(name, state with { Read = state.Read + 1, LossesLeft = 0 }, writer =>
         {
             TraceRead(writer, replica, forwards, value);
             writer.Drop(Client, string.Empty, "The answer does not reach the client.");

@@ -88,8 +88,8 @@ internal static class MonotonicReadsFacts
         var drops = 0;
         for (var trial = 0; trial < Trials; trial++)
         {
-            var firstLag = model.LagOf(random.Below(2));
-            var secondLag = model.LagOf(random.Below(2));
+            var firstLag = model.GetLag(random.Below(2));
+            var secondLag = model.GetLag(random.Below(2));
             if (secondLag - firstLag > model.IntervalSeconds)
             {
                 drops++;
@@ -101,10 +101,10 @@ internal static class MonotonicReadsFacts
 
     private static FormulaStep ExplainLagDifference(MonotonicReadsModel model) => new(
         "Switching to the staler replica goes backward if the lags differ by more than the time between reads.",
-        $"|{model.LagOf(0)} - {model.LagOf(1)}| = {model.LagDifference} {(model.CanPairDrop ? ">" : "<=")} "
+        $"|{model.GetLag(0)} - {model.GetLag(1)}| = {model.LagDifference} {(model.CanPairDrop ? ">" : "<=")} "
         + $"{model.IntervalSeconds}");
 
     private static string Example(MonotonicReadsModel model) =>
-        $"at second {MonotonicReadsModel.Start}: A shows {MonotonicReadsModel.Start - model.LagOf(0)}, "
-        + $"B shows {MonotonicReadsModel.Start - model.LagOf(1)}";
+        $"at second {MonotonicReadsModel.Start}: A shows {MonotonicReadsModel.Start - model.GetLag(0)}, "
+        + $"B shows {MonotonicReadsModel.Start - model.GetLag(1)}";
 }

@@ -63,7 +63,7 @@ public sealed class MonotonicReadsModel
     public bool CanPairDrop => LagDifference > IntervalSeconds;
 
     /// <summary>Returns a replica's lag, in seconds.</summary>
-    internal int LagOf(int replica) => _lags[replica];
+    internal int GetLag(int replica) => _lags[replica];
 
     private IEnumerable<CountRead> Route(Xoshiro256 random)
     {

@@ -44,7 +44,7 @@ internal static class MonotonicReadsTrace
         var sent = trace.Add(Client, TraceEventKind.Send, $"Second {read.Second}: the client asks {asked}.");
         if (read.Asked != read.Answers)
         {
-            var count = read.Second - model.LagOf(read.Asked);
+            var count = read.Second - model.GetLag(read.Asked);
             trace.Receive(
                 Lane(read.Asked), sent, $"{asked} is at {count}, behind what the client has seen.", CountChange(count));
             sent = trace.Add(Lane(read.Asked), TraceEventKind.Send, $"{asked} forwards the read to {responder}.");

@@ -44,7 +44,7 @@ internal static class PartitionFacts
         var served = model.Served.Length;
         var share = Fraction.Of(served, model.Nodes);
         var unserved = (model.Nodes - served) * model.Seconds;
-        var votes = model.Sides.Select((_, side) => $"{PartitionModel.Name(side)} {model.VotesOf(side)}");
+        var votes = model.Sides.Select((_, side) => $"{PartitionModel.Name(side)} {model.GetVotes(side)}");
         var votesStep = new FormulaStep(
             model.OnlyMajority ? "Only a side with a majority accepts writes." : model.WhyProgress,
             $"votes: {string.Join(", ", votes)}; majority {model.Majority}");

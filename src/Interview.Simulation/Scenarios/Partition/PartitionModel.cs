@@ -29,7 +29,7 @@ public sealed record PartitionModel(
     public int Majority => RaftRules.Majority(Votes);
 
     /// <summary>The zero-based indexes of the clients that get responses.</summary>
-    public ImmutableArray<int> Served => [.. Enumerable.Range(0, Nodes).Where(client => Answers(SideOf(client)))];
+    public ImmutableArray<int> Served => [.. Enumerable.Range(0, Nodes).Where(client => Answers(GetSide(client)))];
 
     /// <summary>The zero-based indexes of the sides that serve requests.</summary>
     public ImmutableArray<int> Writers => [.. Enumerable.Range(0, Sides.Length).Where(Answers)];
@@ -44,17 +44,17 @@ public sealed record PartitionModel(
 
     /// <summary>The clients that read an older value although a newer one was acknowledged elsewhere.</summary>
     public ImmutableArray<int> StaleReaders =>
-        [.. Enumerable.Range(0, Nodes).Where(client => AnswersReads(SideOf(client)) && MissesLatestWrite(client))];
+        [.. Enumerable.Range(0, Nodes).Where(client => AnswersReads(GetSide(client)) && MissesLatestWrite(client))];
 
     /// <summary>The key that a run follows: one with a problem, if there is any.</summary>
-    public int ShownKey => ConflictingKeys.Concat(StaleReaders.Select(KeyOf)).FirstOrDefault();
+    public int ShownKey => ConflictingKeys.Concat(StaleReaders.Select(GetKey)).FirstOrDefault();
 
     /// <summary>One client for each side. It uses <see cref="ShownKey"/> if any client on its side does.</summary>
     public ImmutableArray<int> Representatives =>
     [
         .. Enumerable.Range(0, Nodes)
-            .GroupBy(SideOf)
-            .Select(side => side.FirstOrDefault(client => KeyOf(client) == ShownKey, side.First())),
+            .GroupBy(GetSide)
+            .Select(side => side.FirstOrDefault(client => GetKey(client) == ShownKey, side.First())),
     ];
 
     /// <summary>A description of the partition, such as <c>sides of 3 and 2</c>.</summary>
@@ -85,7 +85,7 @@ public sealed record PartitionModel(
         {
             if (OnlyMajority)
             {
-                var votesBySide = string.Join(" + ", Sides.Select((_, side) => VotesOf(side)));
+                var votesBySide = string.Join(" + ", Sides.Select((_, side) => GetVotes(side)));
                 var outcome = Progresses ? $"side {Name(Writers[0])} keeps serving" : "no side keeps serving";
                 return $"The sides have {votesBySide} of {Votes} votes, and {Majority} are needed: {outcome}.";
             }
@@ -112,15 +112,15 @@ public sealed record PartitionModel(
 
     internal static string Name(int side) => $"{(char)('A' + side)}";
 
-    internal int KeyOf(int client) => client % Keys;
+    internal int GetKey(int client) => client % Keys;
 
-    public int VotesOf(int side)
+    public int GetVotes(int side)
     {
         var reachesWitness = HasWitness && side == 0;
         return reachesWitness ? Sides[side] + 1 : Sides[side];
     }
 
-    internal bool HasMajority(int side) => VotesOf(side) >= Majority;
+    internal bool HasMajority(int side) => GetVotes(side) >= Majority;
 
     /// <summary>Whether a side accepts writes. The old leader is on the last side.</summary>
     public bool Answers(int side) => Policy switch
@@ -132,7 +132,7 @@ public sealed record PartitionModel(
 
     public bool AnswersReads(int side) => Policy == PartitionScenario.LocalReads || Answers(side);
 
-    internal int SideOf(int client)
+    internal int GetSide(int client)
     {
         var side = 0;
         var endOfSide = Sides[0];
@@ -145,16 +145,16 @@ public sealed record PartitionModel(
         return side;
     }
 
-    private bool IsWrittenOnSeveralSides(int key) => WritersOf(key).Select(SideOf).Distinct().Count() > 1;
+    private bool IsWrittenOnSeveralSides(int key) => GetWriters(key).Select(GetSide).Distinct().Count() > 1;
 
     private bool MissesLatestWrite(int client)
     {
-        var writers = WritersOf(KeyOf(client));
-        return !writers.IsEmpty && SideOf(writers[^1]) != SideOf(client);
+        var writers = GetWriters(GetKey(client));
+        return !writers.IsEmpty && GetSide(writers[^1]) != GetSide(client);
     }
 
     /// <summary>Returns the clients whose writes to a key are acknowledged, in write order.</summary>
-    private ImmutableArray<int> WritersOf(int key) => [.. Served.Where(client => KeyOf(client) == key)];
+    private ImmutableArray<int> GetWriters(int key) => [.. Served.Where(client => GetKey(client) == key)];
 
     private static string FormatCount(int number, string noun) =>
         ProseNumber.Count(number, $"{noun} is", $"{noun}s are");

@@ -22,7 +22,7 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
         : base(
             [
                 .. Enumerable.Range(0, model.Nodes).Select(node =>
-                    new Lane($"S{node + 1}", $"node on side {PartitionModel.Name(model.SideOf(node))}")),
+                    new Lane($"S{node + 1}", $"node on side {PartitionModel.Name(model.GetSide(node))}")),
             ])
     {
         _model = model;
@@ -55,8 +55,8 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
     ];
 
     public override IEnumerable<StateChange> Shown(PartitionState state, int lane) =>
-        _representatives.Select(_model.KeyOf).Distinct().Select(key =>
-            new StateChange(GetKeyName(key), Text(state.Values[(_model.SideOf(lane) * _model.Keys) + key])));
+        _representatives.Select(_model.GetKey).Distinct().Select(key =>
+            new StateChange(GetKeyName(key), Text(state.Values[(_model.GetSide(lane) * _model.Keys) + key])));
 
     public override IEnumerable<GuardedCommand<PartitionState>> Commands(PartitionState state) =>
     [
@@ -72,22 +72,22 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
 
     private static int SetBit(int bits, int index) => bits | (1 << index);
 
-    private int ValueAt(PartitionState state, int client) => state.Values[GetIndex(_model.SideOf(client), client)];
+    private int ValueAt(PartitionState state, int client) => state.Values[GetIndex(_model.GetSide(client), client)];
 
-    private string GetClientName(int client) => $"client {PartitionModel.Name(_model.SideOf(client))}";
+    private string GetClientName(int client) => $"client {PartitionModel.Name(_model.GetSide(client))}";
 
     private string GetKeyName(int key) => _model.Keys == 1 ? "x" : $"k{key + 1}";
 
-    private int GetIndex(int side, int client) => (side * _model.Keys) + _model.KeyOf(client);
+    private int GetIndex(int side, int client) => (side * _model.Keys) + _model.GetKey(client);
 
     private bool Answers(PartitionState state, int client) =>
-        state.Link != LinkState.Split || _model.Answers(_model.SideOf(client));
+        state.Link != LinkState.Split || _model.Answers(_model.GetSide(client));
 
     private GuardedCommand<PartitionState> Write(PartitionState state, int client)
     {
-        var key = _model.KeyOf(client);
+        var key = _model.GetKey(client);
         var name = $"{GetClientName(client)} writes {GetKeyName(key)} = {client + 1}";
-        var side = _model.SideOf(client);
+        var side = _model.GetSide(client);
         var afterRequest = state with { Written = SetBit(state.Written, client) };
         if (!Answers(state, client))
         {
@@ -129,7 +129,7 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
             var peer = Lanes[node].Id;
             writer.Send(client, node, peer, new BroadcastSentence($"{Lanes[client].Id} sends the write to"));
             writer.SetMessageLabel("write");
-            if (isSplit && _model.SideOf(node) != _model.SideOf(client))
+            if (isSplit && _model.GetSide(node) != _model.GetSide(client))
             {
                 writer.Drop(node, peer, new BroadcastSentence("The write does not reach", " across the split."));
             }
@@ -144,9 +144,9 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
 
     private GuardedCommand<PartitionState> Read(PartitionState state, int client)
     {
-        var name = $"{GetClientName(client)} reads {GetKeyName(_model.KeyOf(client))}";
+        var name = $"{GetClientName(client)} reads {GetKeyName(_model.GetKey(client))}";
         var afterRequest = state with { Read = SetBit(state.Read, client) };
-        if (state.Link == LinkState.Split && !_model.AnswersReads(_model.SideOf(client)))
+        if (state.Link == LinkState.Split && !_model.AnswersReads(_model.GetSide(client)))
         {
             return Refuse(afterRequest, client, name);
         }
@@ -154,7 +154,7 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
         var value = ValueAt(state, client);
         return Can(
             name,
-            afterRequest with { IsStale = state.IsStale || value != state.Newest[_model.KeyOf(client)] },
+            afterRequest with { IsStale = state.IsStale || value != state.Newest[_model.GetKey(client)] },
             writer =>
             {
                 writer.AddEvent(client, TraceEventKind.Invoke, Sentence(name));
@@ -165,14 +165,14 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
 
     private GuardedCommand<PartitionState> Refuse(PartitionState afterRequest, int client, string name)
     {
-        var side = _model.SideOf(client);
+        var side = _model.GetSide(client);
         return Can(name, afterRequest with { Refused = SetBit(afterRequest.Refused, side) }, writer =>
         {
             writer.AddEvent(client, TraceEventKind.Invoke, Sentence(name));
             writer.AddEvent(
                 client,
                 TraceEventKind.Return,
-                $"{Lanes[client].Id} refuses: its side has {_model.VotesOf(side)} of {_model.Votes} votes, and "
+                $"{Lanes[client].Id} refuses: its side has {_model.GetVotes(side)} of {_model.Votes} votes, and "
                 + $"{_model.Majority} are needed.");
         });
     }
@@ -189,7 +189,7 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
         {
             LinkState.Whole => Can(name, state with { Link = LinkState.Split }, writer =>
             {
-                var sides = Enumerable.Range(0, _model.Nodes).GroupBy(_model.SideOf);
+                var sides = Enumerable.Range(0, _model.Nodes).GroupBy(_model.GetSide);
                 writer.AddEvent(0, TraceEventKind.Partition, Sentence(name));
                 writer.SetData(new NetworkSplit([.. sides.Select(side => side.ToArray())]));
             }),

@@ -19,7 +19,7 @@ internal sealed class PartitionTrace
         List<Lane> lanes =
         [
             .. Enumerable.Range(0, model.Nodes)
-                .Select(node => new Lane($"S{node + 1}", $"node on side {PartitionModel.Name(model.SideOf(node))}")),
+                .Select(node => new Lane($"S{node + 1}", $"node on side {PartitionModel.Name(model.GetSide(node))}")),
         ];
         if (model.HasWitness)
         {
@@ -52,19 +52,19 @@ internal sealed class PartitionTrace
         return run._trace.Build();
     }
 
-    private string KeyOf(int client) => $"key {_model.KeyOf(client) + 1}";
+    private string GetKey(int client) => $"key {_model.GetKey(client) + 1}";
 
     private void Write(int node)
     {
         var name = $"S{node + 1}";
-        var side = _model.SideOf(node);
-        _trace.Add(node, TraceEventKind.Invoke, $"Client {node + 1} writes {KeyOf(node)} = {node + 1} at {name}.");
-        _trace.SetData(new PartitionWrite(_model.KeyOf(node), node + 1, _model.Answers(side)));
+        var side = _model.GetSide(node);
+        _trace.Add(node, TraceEventKind.Invoke, $"Client {node + 1} writes {GetKey(node)} = {node + 1} at {name}.");
+        _trace.SetData(new PartitionWrite(_model.GetKey(node), node + 1, _model.Answers(side)));
         for (var other = 0; other < _model.Nodes; other++)
         {
             if (other != node)
             {
-                Ask(node, other, $"S{other + 1}", reaches: _model.SideOf(other) == side);
+                Ask(node, other, $"S{other + 1}", reaches: _model.GetSide(other) == side);
             }
         }
 
@@ -80,7 +80,7 @@ internal sealed class PartitionTrace
 
     private string DescribeWriteResult(string name, int side)
     {
-        var votes = $"its side has {_model.VotesOf(side)} of {_model.Votes} votes";
+        var votes = $"its side has {_model.GetVotes(side)} of {_model.Votes} votes";
         if (!_model.Answers(side))
         {
             return $"{name} refuses the write: {votes}, and {_model.Majority} are needed.";
@@ -117,19 +117,19 @@ internal sealed class PartitionTrace
     private void Read(int node)
     {
         var name = $"S{node + 1}";
-        var side = _model.SideOf(node);
+        var side = _model.GetSide(node);
         if (!_model.AnswersReads(side))
         {
-            _trace.Add(node, TraceEventKind.Return, $"{name} also refuses a fresh read of {KeyOf(node)}.");
+            _trace.Add(node, TraceEventKind.Return, $"{name} also refuses a fresh read of {GetKey(node)}.");
             _trace.Name("refuses the read");
             return;
         }
 
         var value = _model.Answers(side) ? $"{node + 1}" : "its old value";
-        var lastWriter = GetAcknowledgedWriters(_model.KeyOf(node)).LastOrDefault(node);
+        var lastWriter = GetAcknowledgedWriters(_model.GetKey(node)).LastOrDefault(node);
         if (lastWriter == node)
         {
-            _trace.Add(node, TraceEventKind.Return, $"{name} answers a fresh read: {KeyOf(node)} = {value}.");
+            _trace.Add(node, TraceEventKind.Return, $"{name} answers a fresh read: {GetKey(node)} = {value}.");
             _trace.Name("answers the read");
         }
         else
@@ -137,13 +137,14 @@ internal sealed class PartitionTrace
             _trace.Add(
                 node,
                 TraceEventKind.Violation,
-                $"{name} answers a fresh read with {KeyOf(node)} = {value}, although {lastWriter + 1} was acknowledged "
-                + $"on side {PartitionModel.Name(_model.SideOf(lastWriter))}.");
+                $"{name} answers a fresh read with {GetKey(node)} = {value}, "
+                + $"although {lastWriter + 1} was acknowledged "
+                + $"on side {PartitionModel.Name(_model.GetSide(lastWriter))}.");
         }
     }
 
     private IEnumerable<int> GetAcknowledgedWriters(int key) =>
-        _representatives.Where(client => _model.KeyOf(client) == key && _model.Answers(_model.SideOf(client)));
+        _representatives.Where(client => _model.GetKey(client) == key && _model.Answers(_model.GetSide(client)));
 
     private void End()
     {

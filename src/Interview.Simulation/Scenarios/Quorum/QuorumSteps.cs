@@ -12,12 +12,12 @@ namespace Interview.Simulation.Scenarios.Quorum;
 /// replicas may crash; they keep what they stored. With a sloppy quorum, any number may crash before the write is
 /// saved, and a stand-in replaces each one that the write quorum lacks.
 /// </remarks>
-internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState>(LanesOf(settings))
+internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState>(GetLanes(settings))
 {
     private const int Writer = 0;
 
     private readonly int _replicas = settings.Whole(QuorumScenario.Replicas);
-    private readonly int _live = LiveOf(settings);
+    private readonly int _live = GetLive(settings);
     private readonly int _writeQuorum = settings.Whole(QuorumScenario.WriteQuorum);
     private readonly int _readQuorum = settings.Whole(QuorumScenario.ReadQuorum);
     private readonly bool _isSloppy = settings.IsOn(QuorumScenario.Sloppy);
@@ -106,10 +106,10 @@ internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState
         return commands;
     }
 
-    private static int LiveOf(Settings settings) =>
+    private static int GetLive(Settings settings) =>
         settings.Whole(QuorumScenario.Replicas) - settings.Whole(QuorumScenario.Down);
 
-    private static ImmutableArray<Lane> LanesOf(Settings settings)
+    private static ImmutableArray<Lane> GetLanes(Settings settings)
     {
         var standIns = settings.IsOn(QuorumScenario.Sloppy) ? settings.Whole(QuorumScenario.WriteQuorum) : 0;
         return

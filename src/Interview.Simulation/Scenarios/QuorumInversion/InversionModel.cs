@@ -24,7 +24,7 @@ public sealed class InversionModel
         Progress = settings.Whole(QuorumInversionScenario.Progress);
         Readers = settings.Text(QuorumInversionScenario.Readers);
         WriteBack = settings.IsOn(QuorumInversionScenario.WriteBack);
-        Sets = HasLeader ? [LeaderOnly] : SetsOf(Replicas, ReadQuorum);
+        Sets = HasLeader ? [LeaderOnly] : GetSets(Replicas, ReadQuorum);
         Pairs = Readers == QuorumInversionScenario.SameSet
             ? [.. Sets.Select(set => (set, set))]
             : [.. Sets.SelectMany(first => Sets.Select(second => (first, second)))];
@@ -113,7 +113,7 @@ public sealed class InversionModel
         };
     }
 
-    private static ImmutableArray<ulong> SetsOf(int replicas, int size) =>
+    private static ImmutableArray<ulong> GetSets(int replicas, int size) =>
     [
         .. Enumerable.Range(0, 1 << replicas)
             .Select(set => (ulong)set)

@@ -45,7 +45,7 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
 
     public override IEnumerable<StateChange> Shown(ElectionState state, int lane) =>
     [
-        new("role", RoleOf(state, lane)),
+        new("role", GetRole(state, lane)),
         new("voted for", state.Votes[lane] == NoVote ? "none" : RaftElectionModel.Name(state.Votes[lane])),
         new("votes", $"{state.Count(lane)}"),
     ];
@@ -85,7 +85,7 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
         return state.Candidates.Count > 0 && state.UnderWay == 0 && !hasLoneCandidateLostRequest;
     }
 
-    private string RoleOf(ElectionState state, int server)
+    private string GetRole(ElectionState state, int server)
     {
         if (server < model.FirstUp)
         {

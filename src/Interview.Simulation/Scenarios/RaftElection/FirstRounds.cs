@@ -105,7 +105,7 @@ internal sealed class FirstRounds(RaftElectionModel model)
         Span<int> votes = stackalloc int[_candidates.Count];
         foreach (var voter in _up)
         {
-            if (ChoiceOf(voter) is not { } index)
+            if (GetChoice(voter) is not { } index)
             {
                 continue;
             }
@@ -123,7 +123,7 @@ internal sealed class FirstRounds(RaftElectionModel model)
     /// <summary>
     /// Returns the index of a voter's choice: itself if it's a candidate, else the first acceptable one, or null.
     /// </summary>
-    private int? ChoiceOf(int voter)
+    private int? GetChoice(int voter)
     {
         int? accepted = null;
         for (var index = 0; index < _candidates.Count; index++)

@@ -64,7 +64,7 @@ public static class RaftElectionFacts
         var delay = model.DelayMs;
         var random = new Xoshiro256(seed);
         var risk = timeouts.ChanceWithin(delay);
-        var voters = model.VotersOf(model.Candidate);
+        var voters = model.GetVoters(model.Candidate);
         var votesStep = new FormulaStep(
             "A server only votes for a log at least as up to date as its own, by last term and then by length.",
             $"{voters.Length} votes, {model.Majority} needed");

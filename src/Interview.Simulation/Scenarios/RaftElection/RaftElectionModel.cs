@@ -33,7 +33,7 @@ internal sealed record RaftElectionModel(
     public ImmutableArray<int> Up { get; } = [.. Enumerable.Range(FirstUp, Logs.Length - FirstUp)];
 
     /// <summary>The servers that can win a majority if they ask every live server.</summary>
-    public ImmutableArray<int> PossibleLeaders => [.. Up.Where(server => VotersOf(server).Length >= Majority)];
+    public ImmutableArray<int> PossibleLeaders => [.. Up.Where(server => GetVoters(server).Length >= Majority)];
 
     /// <summary>Whether a term has at most one leader: majorities overlap, and a server votes once per term.</summary>
     public bool OneLeader => 2 * Majority > Servers;
@@ -98,7 +98,7 @@ internal sealed record RaftElectionModel(
     /// <summary>
     /// Returns the live servers that would vote for a candidate, itself included, or none if it's down.
     /// </summary>
-    public ImmutableArray<int> VotersOf(int candidate)
+    public ImmutableArray<int> GetVoters(int candidate)
     {
         if (candidate < FirstUp)
         {

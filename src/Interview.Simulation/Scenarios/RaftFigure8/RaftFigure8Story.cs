@@ -58,7 +58,7 @@ internal sealed record RaftFigure8Story(
     {
         var story = new RaftStory(RaftStory.Cluster(ReadOptions(settings))).Crash(Server5);
         RunUntilCrash(story, settings);
-        var before = ServersOf(story);
+        var before = GetServers(story);
         story.Crash(Server1).Restart(Server5).Fire(Server5, RaftNode.ElectionTimer);
         var voters = Vote(story);
         if (voters.Length >= RaftRules.Majority(Servers))
@@ -73,7 +73,7 @@ internal sealed record RaftFigure8Story(
             RepairLogs(story);
         }
 
-        var after = ServersOf(story);
+        var after = GetServers(story);
         var result = new RaftFigure8Story(before, voters, after, story.Trace);
         if (result.CommittedStays)
         {
@@ -174,7 +174,7 @@ internal sealed record RaftFigure8Story(
     private static bool HasOldEntry(RaftServer server) =>
         server.Log.LastIndex >= OldEntryIndex && server.Log.TermAt(OldEntryIndex) == OldEntryTerm;
 
-    private static ImmutableArray<RaftServer> ServersOf(RaftStory story) =>
+    private static ImmutableArray<RaftServer> GetServers(RaftStory story) =>
         [.. Enumerable.Range(0, Servers).Select(i => story[i])];
 
     /// <summary>
@@ -196,7 +196,7 @@ internal sealed record RaftFigure8Story(
         ],
         Clients =
         [
-            new RaftClientPlan([new RaftCommand(RaftCommandKind.Write, Value: 4, Client: 0, Serial: 0)], MostTries: 1),
+            new RaftClientPlan([new RaftCommand(RaftCommandKind.Write, Value: 4, Client: 0, Serial: 0)], MaxTries: 1),
         ],
     };
 }

@@ -46,7 +46,7 @@ internal sealed class ReadYourWritesTrace
         return run._trace.Build();
     }
 
-    private static string NameOf(int lane) => $"R{lane - FirstReplica + 1}";
+    private static string GetName(int lane) => $"R{lane - FirstReplica + 1}";
 
     /// <summary>
     /// Returns the seconds around each change: the start, the switch to replicas, replication, and the end.
@@ -107,16 +107,16 @@ internal sealed class ReadYourWritesTrace
         var replica = PickReplica();
         var isPassedOn = _model.HasToken && _model.IsByLeader(second);
         var server = _model.IsByLeader(second) ? Leader : replica;
-        var serverName = server == Leader ? "the leader" : NameOf(server);
-        var askedName = isPassedOn ? NameOf(replica) : serverName;
+        var serverName = server == Leader ? "the leader" : GetName(server);
+        var askedName = isPassedOn ? GetName(replica) : serverName;
         var request = _model.HasToken
             ? $"Second {second}: the client asks {askedName} for position 1 or later."
             : $"Second {second}: the client asks {askedName}.";
         var asked = _trace.Add(Client, TraceEventKind.Send, request);
         if (isPassedOn)
         {
-            _trace.Receive(replica, asked, $"{NameOf(replica)} is at position 0, behind the token.");
-            asked = _trace.Add(replica, TraceEventKind.Send, $"{NameOf(replica)} forwards the read to the leader.");
+            _trace.Receive(replica, asked, $"{GetName(replica)} is at position 0, behind the token.");
+            asked = _trace.Add(replica, TraceEventKind.Send, $"{GetName(replica)} forwards the read to the leader.");
         }
 
         var isStale = _model.StaleReads.Contains(second);

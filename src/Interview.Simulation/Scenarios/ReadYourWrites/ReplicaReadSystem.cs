@@ -24,7 +24,7 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model)
         new(ReadYourWritesScenario.OwnWriteSeen, state => !state.IsStale, _ => "The client's own write is missing."),
     ];
 
-    public override long? TimeOf(ReplicaReadState before, ReplicaReadState after) => before.Second * 1_000_000L;
+    public override long? GetTime(ReplicaReadState before, ReplicaReadState after) => before.Second * 1_000_000L;
 
     public override void Begin(TraceWriter writer)
     {
@@ -49,7 +49,7 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model)
             label: "write 1");
         for (var replica = 0; replica < model.Replicas; replica++)
         {
-            writer.Send(Leader, LaneOf(replica), Name(replica), new BroadcastSentence("The leader sends write 1 to"));
+            writer.Send(Leader, GetLane(replica), Name(replica), new BroadcastSentence("The leader sends write 1 to"));
             writer.SetMessageLabel("write 1");
         }
     }
@@ -85,7 +85,7 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model)
 
     private static string Name(int replica) => $"R{replica + 1}";
 
-    private static int LaneOf(int replica) => FirstReplica + replica;
+    private static int GetLane(int replica) => FirstReplica + replica;
 
     /// <summary>Determines whether a read goes straight to the leader. With a token, it goes to a replica.</summary>
     private bool MustAskLeader(ReplicaReadState state) => !model.HasToken && model.IsByLeader(state.Second);
@@ -100,13 +100,13 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model)
         var name = $"{DescribeCopy(replica)} write 1";
         if (state.Down == replica)
         {
-            return Cannot(name, state, $"{Name(replica)} is down.", LaneOf(replica));
+            return Cannot(name, state, $"{Name(replica)} is down.", GetLane(replica));
         }
 
         return Can(
             name,
             state with { Copies = state.Copies | (1 << replica) },
-            writer => writer.Receive(LaneOf(replica), Name(replica), $"{Name(replica)} has write 1."));
+            writer => writer.Receive(GetLane(replica), Name(replica), $"{Name(replica)} has write 1."));
     }
 
     private GuardedCommand<ReplicaReadState> Read(ReplicaReadState state, int replica)
@@ -122,7 +122,7 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model)
         var next = state with { Second = state.Second + 1, IsStale = state.IsStale || !isFresh };
         return Can(name, next, writer =>
         {
-            var lane = LaneOf(replica);
+            var lane = GetLane(replica);
             var replicaName = Name(replica);
             if (passesOn)
             {
@@ -213,11 +213,11 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model)
                 name,
                 state,
                 $"{Name(state.Down)} is down, and only one replica may crash.",
-                LaneOf(replica),
+                GetLane(replica),
                 TraceEventKind.Crash);
         }
 
-        return Can(name, state with { Down = replica }, LaneOf(replica), TraceEventKind.Crash);
+        return Can(name, state with { Down = replica }, GetLane(replica), TraceEventKind.Crash);
     }
 
     /// <summary>Returns a live replica whose copy of the write is overdue, or null if there is none.</summary>

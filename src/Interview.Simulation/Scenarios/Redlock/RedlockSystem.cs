@@ -84,7 +84,7 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
 
     private static bool IsDown(RedlockState state, int server) => state.Crashed == server && !state.IsBack;
 
-    private int LaneOf(int client) => client == 1 ? 0 : model.Servers + 1;
+    private int GetLane(int client) => client == 1 ? 0 : model.Servers + 1;
 
     /// <summary>
     /// Determines whether client 1 has no request in flight, or has a majority and doesn't have to reach every server.
@@ -125,7 +125,7 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
         for (var server = 1; server <= model.Live; server++)
         {
             var sentence = new BroadcastSentence($"Client {client} asks", " for the lock.");
-            writer.Send(LaneOf(client), server, $"{client} {server}", sentence);
+            writer.Send(GetLane(client), server, $"{client} {server}", sentence);
             writer.SetMessageLabel("lock");
         }
     }
@@ -138,7 +138,7 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
         var next = state with { HasAsked = true, Keys = keys, Pending = state.Pending.With(1, AllLive) };
         if (!IsFirstAttemptOver(state))
         {
-            return Cannot(Name, state, "Client 1 is still collecting its answers.", LaneOf(2));
+            return Cannot(Name, state, "Client 1 is still collecting its answers.", GetLane(2));
         }
 
         return Can(Name, next, writer =>
@@ -147,10 +147,10 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
             foreach (var server in released)
             {
                 writer.Exchange(
-                    LaneOf(1), server, $"Client 1 has no lock, and releases S{server}.", $"S{server} drops the key.");
+                    GetLane(1), server, $"Client 1 has no lock, and releases S{server}.", $"S{server} drops the key.");
             }
 
-            writer.AddEvent(LaneOf(2), "Client 2 wants the lock.");
+            writer.AddEvent(GetLane(2), "Client 2 wants the lock.");
             Ask(writer, client: 2);
         });
     }
@@ -179,7 +179,7 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
                     lost,
                     state,
                     "With these settings, client 1 reaches every server that's up.",
-                    LaneOf(client),
+                    GetLane(client),
                     TraceEventKind.Drop);
             }
             else
@@ -187,7 +187,7 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
                 yield return Needless(Can(lost, withoutRequest, writer =>
                 {
                     writer.Drop(server, $"{client} {server}", Sentence(lost));
-                    writer.AddEvent(LaneOf(client), $"Client {client} gets no answer from S{server}.");
+                    writer.AddEvent(GetLane(client), $"Client {client} gets no answer from S{server}.");
                 }));
             }
         }
@@ -204,7 +204,7 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
             {
                 writer.Receive(server, $"{client} {server}", $"S{server} refuses client {client}: {refusal}.");
                 writer.Exchange(
-                    server, LaneOf(client), $"S{server} answers no.", DescribeGrants(state, client), label: "no");
+                    server, GetLane(client), $"S{server} answers no.", DescribeGrants(state, client), label: "no");
             });
         }
 
@@ -217,7 +217,7 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
         {
             writer.Receive(server, $"{client} {server}", $"S{server} grants the lock to client {client}.");
             writer.Exchange(
-                server, LaneOf(client), $"S{server} answers yes.", DescribeGrants(granted, client), label: "yes");
+                server, GetLane(client), $"S{server} answers yes.", DescribeGrants(granted, client), label: "yes");
         });
     }
 

@@ -137,8 +137,8 @@ public static class RingFacts
 
     private static Explained<Fraction> MovedByMaglev(int before, int after)
     {
-        var oldTable = NumberedNodes.MaglevTableOf(before);
-        var newTable = NumberedNodes.MaglevTableOf(after);
+        var oldTable = NumberedNodes.GetMaglevTable(before);
+        var newTable = NumberedNodes.GetMaglevTable(after);
         var changed = oldTable.Where((node, entry) => newTable[entry] != node).Count();
         return new(
             Fraction.Of(changed, oldTable.Length),
@@ -183,7 +183,7 @@ public static class RingFacts
     {
         var counts = RingPlacement.Counts(owners, nodes);
         var max = counts.Max();
-        var description = $"{placement.NameOf(counts.IndexOf(max))} has {ProseNumber.Of(max)} of the "
+        var description = $"{placement.GetName(counts.IndexOf(max))} has {ProseNumber.Of(max)} of the "
             + $"{ProseNumber.Of(owners.Length)} sample keys {when}";
         var load = (double)max * nodes / owners.Length;
         return (description, load);
@@ -192,7 +192,7 @@ public static class RingFacts
     private static FormulaStep ListCounts(RingPlacement placement, string verb, ImmutableArray<int> counts)
     {
         var entries = counts.Index().Where(item => item.Item > 0)
-            .Select(item => $"{placement.NameOf(item.Index)} {item.Item}").ToArray();
+            .Select(item => $"{placement.GetName(item.Index)} {item.Item}").ToArray();
         var list = entries.Length == 0 ? "none" : string.Join(", ", entries.Take(MaxNodesListed));
         if (entries.Length > MaxNodesListed)
         {

@@ -72,7 +72,7 @@ public sealed record RingPlacement(
     /// <summary>The ring with every node that's there before or after the change.</summary>
     public HashRing CreateRing() => new([.. Numbers.Select(number => $"n{number}")], Points, Md5Position.Of);
 
-    internal string NameOf(int node) => $"n{Numbers[node]}";
+    internal string GetName(int node) => $"n{Numbers[node]}";
 
     internal KeyMovement Movement() => KeyMovement.Between(Before, After, Changed);
 
@@ -103,7 +103,7 @@ public sealed record RingPlacement(
         ImmutableArray<int> FindOwners(int[] numbers)
         {
             var ring = new HashRing([.. numbers.Select(number => $"n{number}")], points, HashOnce);
-            return [.. Positions.Select(ring.OwnerOf)];
+            return [.. Positions.Select(ring.GetOwner)];
         }
 
         UInt128 HashOnce(string point)

@@ -13,7 +13,7 @@ internal sealed class RollingDeployModel
         _plan = settings.Text(RollingDeployScenario.Plan);
         Pods = settings.Whole(RollingDeployScenario.Pods);
         Customers = settings.Whole(RollingDeployScenario.Customers);
-        Steps = StepsOf(_plan);
+        Steps = GetSteps(_plan);
         Table = Rollout.Run(Steps, Pods, Customers);
     }
 
@@ -66,7 +66,7 @@ internal sealed class RollingDeployModel
 
     private static string Text(int count) => Figure.Grouped(count, 0);
 
-    private static ImmutableArray<string> StepsOf(string plan) => plan switch
+    private static ImmutableArray<string> GetSteps(string plan) => plan switch
     {
         RollingDeployScenario.CopyFirst => ["add", "copy", "new", "drop"],
         RollingDeployScenario.DeployFirst => ["add", "new", "copy", "drop"],
@@ -91,7 +91,7 @@ internal sealed class RollingDeployModel
         });
     }
 
-    private int SafeOrders() => Permutations(StepsOf(RollingDeployScenario.CopyFirst))
+    private int SafeOrders() => Permutations(GetSteps(RollingDeployScenario.CopyFirst))
         .Select(order => Rollout.Run(order, Pods, Customers))
         .Count(table => table is { Lost: 0, Unseen: 0, Failed: 0 });
 

@@ -37,7 +37,7 @@ internal sealed class SagaRuns
             var failsOnce = _options with
             {
                 FailureChance = 1,
-                MostFailures = 1,
+                MaxFailures = 1,
                 StubbornStep = _options.FailingStep - 1,
             };
             worst = Run(failsOnce, seed);

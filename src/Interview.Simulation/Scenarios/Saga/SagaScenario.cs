@@ -119,7 +119,7 @@ public sealed class SagaScenario : IPlayableScenario, IHasDisplayNames
     /// <inheritdoc/>
     public IModel Model(Settings settings)
     {
-        var options = SagaRuns.ReadOptions(settings) with { MostFailures = 1 };
+        var options = SagaRuns.ReadOptions(settings) with { MaxFailures = 1 };
         var system = new ClusterSystem<SagaProcess, SagaMessage>(
             new SagaNode(options), new ClusterOptions(options.Processes, Network.Unordered));
         return new Model<ClusterState<SagaProcess, SagaMessage>, ClusterAction>(

@@ -44,7 +44,7 @@ internal static class StaleLeaderFacts
                 new FormulaStep(
                     "The write needs a leader that can reach a majority.",
                     $"max({model.WriteAt}, {model.ElectedAt}) = {model.CommittedAt} ms"))
-            .Fact(LeaseEnds.Name, EndOf(model), WhyLeaseEnds(model));
+            .Fact(LeaseEnds.Name, GetEnd(model), WhyLeaseEnds(model));
     }
 
     private static string FormatReadFormula(StaleLeaderModel model)
@@ -67,7 +67,7 @@ internal static class StaleLeaderFacts
             Text($"{model.Lease} ms / {model.Rate} = {end:0.###} ms")),
     };
 
-    private static FactValue EndOf(StaleLeaderModel model) => (model.UsesLease, model.LeaseEndsAt) switch
+    private static FactValue GetEnd(StaleLeaderModel model) => (model.UsesLease, model.LeaseEndsAt) switch
     {
         (false, _) => new WordValue(NoLease),
         (_, null) => new WordValue(Never),

@@ -44,7 +44,7 @@ internal sealed partial class StaleLeaderSystem(StaleLeaderModel model)
             _ => "The read returns the old value, although the new one was acknowledged before the read began."),
     ];
 
-    public override long? TimeOf(StaleLeaderState before, StaleLeaderState after) =>
+    public override long? GetTime(StaleLeaderState before, StaleLeaderState after) =>
         _parts[Math.Max(after.Stage - 1, 0)].AtMs * 1000L;
 
     public override IEnumerable<StateChange> Shown(StaleLeaderState state, int lane) => lane switch

@@ -81,7 +81,7 @@ internal sealed partial class CommitSystem
         var decision = state.Decision == CommitPart.Committed ? CommitPart.Committed : CommitPart.Aborted;
         var notifiedMask = state.Parts.Index()
             .Where(item => IsDecided(item.Item) || state.Mail[item.Index] == CommitMail.Decision)
-            .Sum(item => BitOf(item.Index));
+            .Sum(item => GetBit(item.Index));
         var next = state with { IsDown = false, Decision = decision, Told = notifiedMask };
         var who = _isReplicated ? "another coordinator takes over" : "C restarts";
         var log = state.Decision switch
@@ -102,10 +102,10 @@ internal sealed partial class CommitSystem
 
     private static GuardedCommand<CommitState> SendDecision(CommitState state, int i) => Can(
         $"C tells {Name(i)} the decision",
-        WithMail(state, i, CommitMail.Decision) with { Told = state.Told | BitOf(i) },
+        WithMail(state, i, CommitMail.Decision) with { Told = state.Told | GetBit(i) },
         writer =>
         {
-            writer.Send(Coordinator, LaneOf(i), Name(i), $"C tells {Name(i)} the decision: {Word(state.Decision)}.");
+            writer.Send(Coordinator, GetLane(i), Name(i), $"C tells {Name(i)} the decision: {Word(state.Decision)}.");
             writer.SetData(new CommitMessage(CommitMessageKind.Decide, ToDecision(state.Decision)));
         });
 

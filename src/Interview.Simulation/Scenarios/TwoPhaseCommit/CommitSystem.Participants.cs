@@ -15,7 +15,7 @@ internal sealed partial class CommitSystem
             case CommitMail.None when state is { IsDown: false, Decision: CommitPart.Working }:
                 yield return Can($"C asks {name} for its vote", WithMail(state, i, CommitMail.Question), writer =>
                 {
-                    writer.Send(Coordinator, LaneOf(i), name, $"C asks {name} for its vote.");
+                    writer.Send(Coordinator, GetLane(i), name, $"C asks {name} for its vote.");
                     writer.SetData(new CommitMessage(CommitMessageKind.Prepare));
                     writer.SetMessageLabel("vote");
                 });
@@ -30,7 +30,7 @@ internal sealed partial class CommitSystem
                 yield return Can(
                     $"{name} learns the decision",
                     WithMail(state, i, CommitMail.Answered) with { Parts = state.Parts.With(i, state.Decision) },
-                    writer => writer.Receive(LaneOf(i), name, $"{name} learns the decision: {Word(state.Decision)}."));
+                    writer => writer.Receive(GetLane(i), name, $"{name} learns the decision: {Word(state.Decision)}."));
                 break;
         }
 
@@ -39,7 +39,7 @@ internal sealed partial class CommitSystem
             yield return command;
         }
 
-        var isNotified = (state.Told & BitOf(i)) != 0;
+        var isNotified = (state.Told & GetBit(i)) != 0;
         if (!state.IsDown && state.Decision != CommitPart.Working && !isNotified)
         {
             yield return SendDecision(state, i);
@@ -49,7 +49,7 @@ internal sealed partial class CommitSystem
     private GuardedCommand<CommitState> Vote(CommitState state, int i)
     {
         var name = Name(i);
-        var (vote, part, effect) = BitOf(i) == _noVoterMask
+        var (vote, part, effect) = GetBit(i) == _noVoterMask
             ? ("no", CommitPart.Aborted, "aborts")
             : ("yes", CommitPart.InDoubt, "keeps its locks");
         return Can(
@@ -57,8 +57,8 @@ internal sealed partial class CommitSystem
             WithMail(state, i, CommitMail.Vote) with { Parts = state.Parts.With(i, part) },
             writer =>
             {
-                writer.Receive(LaneOf(i), name, $"{name} is asked to vote, and {effect}.");
-                writer.Send(LaneOf(i), Coordinator, name, $"{name} votes {vote}.");
+                writer.Receive(GetLane(i), name, $"{name} is asked to vote, and {effect}.");
+                writer.Send(GetLane(i), Coordinator, name, $"{name} votes {vote}.");
                 writer.SetData(
                     new CommitMessage(part == CommitPart.InDoubt ? CommitMessageKind.Yes : CommitMessageKind.No));
                 writer.SetMessageLabel(vote);
@@ -76,7 +76,7 @@ internal sealed partial class CommitSystem
 
         return Can(
             $"C receives the vote from {name}",
-            WithMail(state, i, CommitMail.Answered) with { Votes = state.Votes | BitOf(i) },
+            WithMail(state, i, CommitMail.Answered) with { Votes = state.Votes | GetBit(i) },
             writer => writer.Receive(Coordinator, name, $"C receives the vote from {name}."));
     }
 
@@ -95,14 +95,14 @@ internal sealed partial class CommitSystem
         if (state.Parts[i] == CommitPart.Working)
         {
             yield return Can(
-                abortName, state with { Parts = state.Parts.With(i, CommitPart.Aborted) }, LaneOf(i),
+                abortName, state with { Parts = state.Parts.With(i, CommitPart.Aborted) }, GetLane(i),
                 TraceEventKind.Timer);
         }
         else if (state.Parts[i] == CommitPart.InDoubt)
         {
             yield return _guess is { } guess
                 ? Guess(state, i, guess)
-                : Cannot(abortName, state, "It has voted yes: only the decision can free its locks.", LaneOf(i));
+                : Cannot(abortName, state, "It has voted yes: only the decision can free its locks.", GetLane(i));
             yield return AskPeers(state, i);
         }
     }
@@ -112,12 +112,12 @@ internal sealed partial class CommitSystem
         var name = $"{Name(i)} {(guess == CommitPart.Committed ? "commits" : "aborts")} on its own";
         if (HasMessageInFlight(state))
         {
-            return Cannot(name, state, "The messages in flight arrive before its timeout.", LaneOf(i));
+            return Cannot(name, state, "The messages in flight arrive before its timeout.", GetLane(i));
         }
 
         return CanPeerHelp(state)
-            ? Cannot(name, state, "It asks the other participants first.", LaneOf(i))
-            : Can(name, state with { Parts = state.Parts.With(i, guess) }, LaneOf(i), TraceEventKind.Timer);
+            ? Cannot(name, state, "It asks the other participants first.", GetLane(i))
+            : Can(name, state with { Parts = state.Parts.With(i, guess) }, GetLane(i), TraceEventKind.Timer);
     }
 
     private GuardedCommand<CommitState> AskPeers(CommitState state, int i)
@@ -125,7 +125,7 @@ internal sealed partial class CommitSystem
         var name = $"{Name(i)} asks the other participants";
         if (!_peersTalk)
         {
-            return Cannot(name, state, "With these settings, participants can't contact each other.", LaneOf(i));
+            return Cannot(name, state, "With these settings, participants can't contact each other.", GetLane(i));
         }
 
         var peers = Enumerable.Range(0, _participantCount)
@@ -133,7 +133,7 @@ internal sealed partial class CommitSystem
             .ToArray();
         if (peers.Length == 0)
         {
-            return Cannot(name, state, "All are in doubt, so no participant can help.", LaneOf(i));
+            return Cannot(name, state, "All are in doubt, so no participant can help.", GetLane(i));
         }
 
         // The enum's order prefers a peer that has aborted or committed to one that hasn't voted.
@@ -144,10 +144,10 @@ internal sealed partial class CommitSystem
             var reaction = state.Parts[peer] == CommitPart.Working
                 ? $"{Name(peer)} has not voted, and aborts."
                 : $"{Name(peer)} knows the decision.";
-            writer.Exchange(LaneOf(i), LaneOf(peer), $"{Name(i)} asks {Name(peer)}.", reaction);
+            writer.Exchange(GetLane(i), GetLane(peer), $"{Name(i)} asks {Name(peer)}.", reaction);
             writer.SetMessageData(new CommitMessage(CommitMessageKind.Ask));
             writer.Exchange(
-                LaneOf(peer), LaneOf(i), $"{Name(peer)} answers: {Word(outcome)}.",
+                GetLane(peer), GetLane(i), $"{Name(peer)} answers: {Word(outcome)}.",
                 $"{Name(i)} has {Word(outcome)} too.");
             writer.SetMessageData(new CommitMessage(CommitMessageKind.Decide, ToDecision(outcome)));
         });

@@ -44,7 +44,7 @@ internal sealed partial class CommitSystem : GuardedSystem<CommitState>
             _ => null,
         };
         var noVoter = settings.Whole(TwoPhaseCommitScenario.NoVoter);
-        _noVoterMask = noVoter == 0 ? 0 : BitOf(noVoter - 1);
+        _noVoterMask = noVoter == 0 ? 0 : GetBit(noVoter - 1);
         Initial = new(
             Sequence.Repeat(_participantCount, CommitPart.Working), Sequence.Repeat(_participantCount, CommitMail.None),
             Votes: 0, Told: 0, Decision: CommitPart.Working, IsDown: false, HasCrashed: false);
@@ -97,9 +97,9 @@ internal sealed partial class CommitSystem : GuardedSystem<CommitState>
         return outcomes.IndexOf(CommitPart.Committed) >= 0 && outcomes.IndexOf(CommitPart.Aborted) >= 0;
     }
 
-    private static int BitOf(int participant) => 1 << participant;
+    private static int GetBit(int participant) => 1 << participant;
 
-    private static int LaneOf(int participant) => participant + 1;
+    private static int GetLane(int participant) => participant + 1;
 
     private static string Word(CommitPart part) => part switch
     {

@@ -19,14 +19,23 @@ internal sealed class DecisionSaver(CandidateLists lists, CandidateDecisions tes
             return conflict;
         }
 
-        // A stage that's decided by itself doesn't have to be finished: a candidate may not show up.
+        // A single stage can be decided before it's finished, because a candidate may not show up.
         var interviewIds = stages.OfType<InterviewStage>().Select(interview => interview.Id).ToList();
-        var outcome = await ((ids, interviewIds) switch
+        TeamOutcome outcome;
+        if (ids.Count != 1)
         {
-            ([var test], []) => tests.Decide(user, team, test, decision, reason),
-            ([_], _) => interviews.Decide(user, team, ids, decision, reason),
-            _ => tests.DecideStages(user, team, [.. ids.Except(interviewIds)], interviewIds, decision, reason),
-        });
+            outcome = await tests.DecideStages(
+                user, team, [.. ids.Except(interviewIds)], interviewIds, decision, reason);
+        }
+        else if (interviewIds.Count == 0)
+        {
+            outcome = await tests.Decide(user, team, ids[0], decision, reason);
+        }
+        else
+        {
+            outcome = await interviews.Decide(user, team, ids, decision, reason);
+        }
+
         return outcome == TeamOutcome.Succeeded ? null : TeamRefusals.DescribeForSelection(outcome);
     }
 }

@@ -58,7 +58,7 @@ internal sealed record AnswerProbe(string Ask, IReadOnlyList<RichText> GoodAnswe
         var setting = scenario.Parameters.First(parameter => parameter.Name == change.Setting);
         var (from, to) = (words.ValueOf(setting, change.From), words.ValueOf(setting, settings.Text(setting.Name)));
         return Create(
-            $"Suppose we change “{words.NameOf(setting)}” from {from} to {to}. {change.Question}",
+            $"Suppose we change “{words.GetName(setting)}” from {from} to {to}. {change.Question}",
             RichText.Of($"The run gives “{change.After}”. Before the change, it gave “{change.Before}”."));
     }
 

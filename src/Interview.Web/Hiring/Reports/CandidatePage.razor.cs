@@ -80,7 +80,7 @@ public sealed partial class CandidatePage
     private List<CandidateRecord> OtherTests =>
         [.. _profile!.Records.Where(record => record.TestTitle is not null && !IsShownInDetail(record))];
 
-    private bool IsTalkedThrough => _liveInterviews.Any(interview => interview.Candidate.Id == CandidateId
+    private bool HasInterviewAboutTest => _liveInterviews.Any(interview => interview.Candidate.Id == CandidateId
         && interview is { IsAboutTest: true, Status: not LiveInterviewStatus.Canceled });
 
     private List<Guid> UsedSets =>

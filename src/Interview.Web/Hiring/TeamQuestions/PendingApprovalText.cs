@@ -20,7 +20,7 @@ internal static class PendingApprovalText
         }
 
         var request = teamQuestion.Events.LastOrDefault(
-            questionEvent => questionEvent.Step == TeamQuestionStep.SentToReview);
+            questionEvent => questionEvent.Step == ReviewStep.SentToReview);
         if (request is null)
         {
             return null;
@@ -28,7 +28,7 @@ internal static class PendingApprovalText
 
         var approvers = team.Members
             .Where(member => TeamQuestionButtons.ListSteps(teamQuestion, member.Role, member.Email).Contains(
-                TeamQuestionStep.Published))
+                ReviewStep.Published))
             .Select(member => member.Email ?? TeamRoleLabels.FormatWithArticle(member.Role))
             .ToList();
         var since = TimeText.FormatDate(TimeText.ToLocalDate(request.At));

@@ -9,7 +9,7 @@ namespace Interview.Web.Hiring.TeamQuestions;
 internal static class TeamQuestionButtons
 {
     /// <summary>The steps that a member can take under their team's rules.</summary>
-    public static ImmutableArray<TeamQuestionStep> ListSteps(TeamQuestion teamQuestion, Team team, Guid user)
+    public static ImmutableArray<ReviewStep> ListSteps(TeamQuestion teamQuestion, Team team, Guid user)
     {
         var email = team.Members.FirstOrDefault(member => member.Id == user)?.Email;
         return team.ReviewsQuestions
@@ -21,7 +21,7 @@ internal static class TeamQuestionButtons
     /// <param name="teamQuestion">The question and its history.</param>
     /// <param name="role">The member's role.</param>
     /// <param name="email">The member's address.</param>
-    public static ImmutableArray<TeamQuestionStep> ListSteps(TeamQuestion teamQuestion, TeamRole role, string? email)
+    public static ImmutableArray<ReviewStep> ListSteps(TeamQuestion teamQuestion, TeamRole role, string? email)
     {
         if (!role.Allows(TeamRight.Review))
         {
@@ -31,19 +31,19 @@ internal static class TeamQuestionButtons
         return teamQuestion.State switch
         {
             TeamQuestionState.Draft or TeamQuestionState.Retired when role.Allows(TeamRight.Curate) =>
-                [TeamQuestionStep.SentToReview, TeamQuestionStep.Commented],
+                [ReviewStep.SentToReview, ReviewStep.Commented],
             TeamQuestionState.InReview when IsWrittenBy(teamQuestion, email) =>
-                [TeamQuestionStep.Commented, TeamQuestionStep.SentBack],
+                [ReviewStep.Commented, ReviewStep.SentBack],
             TeamQuestionState.InReview =>
-                [TeamQuestionStep.Published, TeamQuestionStep.SentBack, TeamQuestionStep.Commented],
+                [ReviewStep.Published, ReviewStep.SentBack, ReviewStep.Commented],
             TeamQuestionState.Published when role.Allows(TeamRight.Curate) =>
-                [TeamQuestionStep.Commented, TeamQuestionStep.Retired],
-            _ => [TeamQuestionStep.Commented],
+                [ReviewStep.Commented, ReviewStep.Retired],
+            _ => [ReviewStep.Commented],
         };
     }
 
     /// <summary>The available steps in a team that doesn't require approval.</summary>
-    public static ImmutableArray<TeamQuestionStep> ListStepsWithoutApproval(TeamQuestion teamQuestion, TeamRole role)
+    public static ImmutableArray<ReviewStep> ListStepsWithoutApproval(TeamQuestion teamQuestion, TeamRole role)
     {
         if (!role.Allows(TeamRight.Review))
         {
@@ -52,17 +52,17 @@ internal static class TeamQuestionButtons
 
         if (!role.Allows(TeamRight.Curate))
         {
-            return [TeamQuestionStep.Commented];
+            return [ReviewStep.Commented];
         }
 
         return teamQuestion.State == TeamQuestionState.Published
-            ? [TeamQuestionStep.Commented, TeamQuestionStep.Retired]
-            : [TeamQuestionStep.Published, TeamQuestionStep.Commented];
+            ? [ReviewStep.Commented, ReviewStep.Retired]
+            : [ReviewStep.Published, ReviewStep.Commented];
     }
 
     private static bool IsWrittenBy(TeamQuestion teamQuestion, string? email) =>
         teamQuestion.Events.Any(questionEvent =>
-        questionEvent.Step == TeamQuestionStep.Written
+        questionEvent.Step == ReviewStep.Written
         && questionEvent.ContentHash == teamQuestion.Question.ContentHash
         && questionEvent.By == email);
 }

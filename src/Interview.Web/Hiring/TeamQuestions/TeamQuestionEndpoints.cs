@@ -52,7 +52,7 @@ internal static class TeamQuestionEndpoints
 
         // This applies only to a draft, so it does nothing in a team without approval.
         await questionStore.ApplyStep(
-            user, teamId, id, question.ContentHash, TeamQuestionStep.SentToReview, "Fixed the answer key.");
+            user, teamId, id, question.ContentHash, ReviewStep.SentToReview, "Fixed the answer key.");
         return TypedResults.LocalRedirect(url);
     }
 

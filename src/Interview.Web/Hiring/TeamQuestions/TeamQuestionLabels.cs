@@ -17,27 +17,27 @@ internal static class TeamQuestionLabels
     };
 
     /// <summary>The label for a completed step.</summary>
-    public static string GetLabel(TeamQuestionStep step) => step switch
+    public static string GetLabel(ReviewStep step) => step switch
     {
-        TeamQuestionStep.Written => "wrote this text",
-        TeamQuestionStep.Commented => "commented",
-        TeamQuestionStep.SentToReview => "asked for a review",
-        TeamQuestionStep.SentBack => "asked for changes",
-        TeamQuestionStep.Published => "made it available",
+        ReviewStep.Written => "wrote this text",
+        ReviewStep.Commented => "commented",
+        ReviewStep.SentToReview => "asked for a review",
+        ReviewStep.SentBack => "asked for changes",
+        ReviewStep.Published => "made it available",
         _ => "retired it",
     };
 
     /// <summary>The label of a question's button. Without approval, there's nothing to approve.</summary>
-    public static string GetButtonLabel(TeamQuestionStep step, Team team) =>
-        step == TeamQuestionStep.Published && !team.ReviewsQuestions ? "Make it available" : GetButtonLabel(step);
+    public static string GetButtonLabel(ReviewStep step, Team team) =>
+        step == ReviewStep.Published && !team.ReviewsQuestions ? "Make it available" : GetButtonLabel(step);
 
     /// <summary>The label of the button that performs the step.</summary>
-    public static string GetButtonLabel(TeamQuestionStep step) => step switch
+    public static string GetButtonLabel(ReviewStep step) => step switch
     {
-        TeamQuestionStep.SentToReview => "Ask for approval",
-        TeamQuestionStep.SentBack => "Send back",
-        TeamQuestionStep.Published => "Approve",
-        TeamQuestionStep.Retired => "Retire",
+        ReviewStep.SentToReview => "Ask for approval",
+        ReviewStep.SentBack => "Send back",
+        ReviewStep.Published => "Approve",
+        ReviewStep.Retired => "Retire",
         _ => "Comment",
     };
 }

@@ -116,7 +116,7 @@ internal sealed class TeamQuestionValidator(OwnQuestions own, QuestionBank bank)
             return new TeamQuestionClaim($"The simulation doesn't compute “{name}”.", Holds: false);
         }
 
-        return value.IsSaidBy(expected)
+        return value.IsMatchedBy(expected)
             ? new TeamQuestionClaim($"Confirmed: “{name}” is {value.Text}.", Holds: true)
             : new TeamQuestionClaim($"You expect “{name}” to be {expected}, but it's {value.Text}.", Holds: false);
     }

@@ -12,7 +12,7 @@ internal sealed record MockHistoryItem(MockSummary Session, MockInterview Mock)
     /// <summary>The interview's title, which hides the task from the candidate until the clock starts.</summary>
     public string Title => Session.Role == MockRole.Interviewer || Session.IsStarted ? Mock.Title : "Mock interview";
 
-    /// <summary>Finds each session's mock, and skips coding mocks.</summary>
+    /// <summary>Finds each session's mock, and skips timed exercises.</summary>
     public static IEnumerable<MockHistoryItem> List(IEnumerable<MockSummary> sessions, QuestionBank bank) =>
         from session in sessions
         let mock = bank.FindMock(session)

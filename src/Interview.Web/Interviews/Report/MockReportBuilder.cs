@@ -13,7 +13,7 @@ namespace Interview.Web.Interviews.Report;
 internal sealed class MockReportBuilder(
     MockDocuments documents, QuestionBank bank, MockAnalysisCache analyses, TimeProvider time)
 {
-    /// <summary>The report of an interview; null if there is none, or for a coding mock.</summary>
+    /// <summary>The report of an interview; null if there is none, or for a timed exercise.</summary>
     /// <param name="session">The session, with only the details that the viewer may see.</param>
     public async Task<MockReport?> Build(MockSession? session, CancellationToken cancel)
     {

@@ -34,7 +34,7 @@ internal static class RoomCommandEndpoints
         }
 
         var state = MockState.Of(bank, session);
-        if (state is null && CodingMock.Of(session, bank) is null)
+        if (state is null && TimedExercise.Of(session, bank) is null)
         {
             return TypedResults.NotFound();
         }
@@ -71,7 +71,7 @@ internal static class RoomCommandEndpoints
     }
 
     /// <summary>The handler for any of the room's buttons, or null if there's no such button.</summary>
-    /// <param name="state">The design mock, or null for a coding mock.</param>
+    /// <param name="state">The design mock, or null for a timed exercise.</param>
     private static Func<MockSession, IEnumerable<NewMockEvent>>? FindHandler(
         MockState? state,
         RoomCommand command,
@@ -84,7 +84,7 @@ internal static class RoomCommandEndpoints
         {
             var text = FormText.NormalizeLines(command.Text);
             return FindClockHandler(command.Act)
-                ?? (session => CodingMock.Of(session, bank)!.CreateEvents(command.Act, text));
+                ?? (session => TimedExercise.Of(session, bank)!.CreateEvents(command.Act, text));
         }
 
         // A partner's script depends on the grades, not on the documents.

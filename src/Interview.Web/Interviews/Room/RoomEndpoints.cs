@@ -31,7 +31,7 @@ internal static class RoomEndpoints
         routes.MapPut("/mock/sessions/{id:guid}/papers/{paper}", SaveDraft).WithMetadata(DraftEndpoints.SizeLimit);
         routes.MapPost("/mock/sessions/{id:guid}/swap", SwapRoles);
         routes.MapGet("/mock/sessions/{id:guid}/changes", RoomChangeStream.Stream);
-        routes.MapCodingMocks();
+        routes.MapTimedExercises();
         routes.MapCalculator();
     }
 
@@ -191,8 +191,8 @@ internal static class RoomEndpoints
             return TypedResults.NotFound();
         }
 
-        var nextSlug = CodingMock.Of(session, bank) is { } coding
-            ? CodingMockEndpoints.GetNextExercise(coding.Exercise, bank)
+        var nextSlug = TimedExercise.Of(session, bank) is { } coding
+            ? TimedExerciseEndpoints.GetNextExercise(coding.Exercise, bank)
             : PickNextMock(bank.Mocks, session.Mock);
         var swap = await sessions.Swap(user, id, nextSlug);
 

@@ -50,7 +50,7 @@ public sealed partial class PracticeCard(PracticeCards cards, VisitorAccounts vi
     [Parameter]
     public bool AsksConfidence { get; set; }
 
-    /// <summary>The first try that's already stored, as a canonical response, if the card is to show it.</summary>
+    /// <summary>The first try that's already stored, as a canonical response, if the card should show it.</summary>
     [Parameter]
     public CardAnswer? Answered { get; set; }
 
@@ -165,7 +165,7 @@ public sealed partial class PracticeCard(PracticeCards cards, VisitorAccounts vi
     {
         var hintCount = Math.Clamp(FormText.ParseInt(Hints) ?? 0, 0, PracticeSessions.MaxHints);
         _item = _item with { Hints = hintCount };
-        foreach (var tried in (Tried ?? []).Take(Question.MostTries - 1))
+        foreach (var tried in (Tried ?? []).Take(Question.MaxTries - 1))
         {
             AddTry(new AnswerTry(Card, tried, _points));
         }

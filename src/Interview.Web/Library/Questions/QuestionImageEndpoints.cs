@@ -12,7 +12,7 @@ internal static class QuestionImageEndpoints
 
     private static IResult GetImage(string subject, string name, ContentSource content)
     {
-        var path = content.Find(folder => PictureFile.PathOf(folder, PictureFile.AddressOf(subject, name)));
-        return path is null ? AspNetResults.NotFound() : AspNetResults.File(path, PictureFile.MediaTypeOf(name));
+        var path = content.Find(folder => PictureFile.GetPath(folder, PictureFile.GetAddress(subject, name)));
+        return path is null ? AspNetResults.NotFound() : AspNetResults.File(path, PictureFile.GetMediaType(name));
     }
 }

@@ -21,7 +21,7 @@ internal sealed record QuizItemAnalysis(Question Question, ItemStatistics Statis
     /// <summary>Why the question needs review, or null if it doesn't or has too few answers.</summary>
     public string? ReviewReason => Statistics switch
     {
-        { Count: < ItemStatistics.LeastForDiscrimination } => null,
+        { Count: < ItemStatistics.MinForDiscrimination } => null,
         { Facility: >= TooEasyPercent } => "Almost everyone answers correctly",
         { Discrimination.Index: < 0 } => "Check the key: strong candidates miss it",
         _ when Statistics.Facility <= Guess => "No better than guessing",
@@ -40,7 +40,7 @@ internal sealed record QuizItemAnalysis(Question Question, ItemStatistics Statis
             }
 
             var count = Statistics.Count;
-            if (count >= ItemStatistics.LeastForDiscrimination)
+            if (count >= ItemStatistics.MinForDiscrimination)
             {
                 return FormatPercent(facility);
             }

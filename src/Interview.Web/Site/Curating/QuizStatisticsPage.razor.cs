@@ -43,5 +43,5 @@ public sealed partial class QuizStatisticsPage(QuestionBank bank, FirstRuns runs
 
     /// <summary>A statistic from only a few people is noise.</summary>
     private double? HideIfSmallSample(double? value) =>
-        _statistics.Count < ItemStatistics.LeastForDiscrimination ? null : value;
+        _statistics.Count < ItemStatistics.MinForDiscrimination ? null : value;
 }

@@ -27,15 +27,15 @@ internal sealed class OfflineAnswerKey(SessionItem item)
             Tags = new
             {
                 Only = AnswerVerdict.GetTryTag(tryIndex: 0, tryCount: 1),
-                Tries = Enumerable.Range(0, item.Question.MostTries)
-                    .Select(index => AnswerVerdict.GetTryTag(index, item.Question.MostTries)),
+                Tries = Enumerable.Range(0, item.Question.MaxTries)
+                    .Select(index => AnswerVerdict.GetTryTag(index, item.Question.MaxTries)),
                 LeftOut = AnswerVerdict.LeftOutTag,
                 RuledOut = AnswerVerdict.RuledOutTag,
             },
             Grades = ListSelections().GroupBy(selection => GetOutcome(selection, tryIndex: 0)).Select(selections => new
             {
                 Selections = selections,
-                Outcomes = Enumerable.Range(0, item.Question.MostTries)
+                Outcomes = Enumerable.Range(0, item.Question.MaxTries)
                     .Select(index => GetOutcome(selections.First(), index)),
             }),
         },

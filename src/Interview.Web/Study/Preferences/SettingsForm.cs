@@ -13,10 +13,10 @@ namespace Interview.Web.Study.Preferences;
 internal sealed class SettingsForm
 {
     /// <summary>The minimum desired retention, in percent.</summary>
-    public static readonly int MinRetentionPercent = ToPercent(SpacedRepetition.LeastRetention);
+    public static readonly int MinRetentionPercent = ToPercent(SpacedRepetition.MinRetention);
 
     /// <summary>The maximum desired retention, in percent.</summary>
-    public static readonly int MaxRetentionPercent = ToPercent(SpacedRepetition.MostRetention);
+    public static readonly int MaxRetentionPercent = ToPercent(SpacedRepetition.MaxRetention);
 
     public string? Theme { get; set; }
     public string? Motion { get; set; }

@@ -22,22 +22,22 @@ internal sealed class MockScoreReader(
     public async Task<List<ScoreRow>> ListRows(
         Guid user, Func<DateTimeOffset, DateOnly> dayOf, CancellationToken cancel)
     {
-        var mockSessions = MockHistoryItem.List(await summaries.ListForUser(user, cancel), bank).ToList();
-        if (mockSessions.Count == 0)
+        var mocks = MockHistoryItem.List(await summaries.ListForUser(user, cancel), bank).ToList();
+        if (mocks.Count == 0)
         {
             return [];
         }
 
         var grades = await summaries.ListGrades(user, cancel);
-        var rows = mockSessions.Where(mockSession => mockSession.Session.IsEnded)
-            .Select(mockSession => CreateRow(mockSession, [.. grades[mockSession.Session.Id]], dayOf))
+        var rows = mocks.Where(mock => mock.Session.IsEnded)
+            .Select(mock => CreateRow(mock, [.. grades[mock.Session.Id]], dayOf))
             .ToList();
-        foreach (var mockSession in mockSessions.Where(
-            mockSession => mockSession.Session is { IsStarted: true, IsEnded: false }))
+        foreach (var mock in mocks.Where(
+            mock => mock.Session is { IsStarted: true, IsEnded: false }))
         {
-            if (await FindSoloMock(user, mockSession.Session.Id, cancel) is { } solo)
+            if (await FindSoloMock(user, mock.Session.Id, cancel) is { } solo)
             {
-                rows.Add(CreateUnfinishedRow(mockSession, solo, dayOf));
+                rows.Add(CreateUnfinishedRow(mock, solo, dayOf));
             }
         }
 
@@ -57,13 +57,13 @@ internal sealed class MockScoreReader(
     }
 
     private static ScoreRow CreateRow(
-        MockHistoryItem mockSession, List<MockEvent> grades, Func<DateTimeOffset, DateOnly> dayOf)
+        MockHistoryItem mock, List<MockEvent> grades, Func<DateTimeOffset, DateOnly> dayOf)
     {
         var log = new ReviewLog(grades);
-        var at = mockSession.Session.EndedAt!.Value;
+        var at = mock.Session.EndedAt!.Value;
         var row = new ScoreRow(
-            ScoreKind.Mock, mockSession.Session.Id.ToString(), dayOf(at), at) { Title = mockSession.Title };
-        if (mockSession.Session.Role == MockRole.Interviewer)
+            ScoreKind.Mock, mock.Session.Id.ToString(), dayOf(at), at) { Title = mock.Title };
+        if (mock.Session.Role == MockRole.Interviewer)
         {
             return row with { IsOnlyListed = true, Note = "You were the interviewer" };
         }
@@ -71,7 +71,7 @@ internal sealed class MockScoreReader(
         row = row with { OwnAccount = new Score(log.Result?.Said ?? 0, log.Result?.SaidOutOf ?? 0) };
         if (log.Result is not { IsFirstTries: true, OutOf: > 0 } result)
         {
-            return row with { Note = DescribePoints(mockSession, log.Result, grades) };
+            return row with { Note = DescribePoints(mock, log.Result, grades) };
         }
 
         return row with
@@ -88,23 +88,23 @@ internal sealed class MockScoreReader(
     }
 
     private static ScoreRow CreateUnfinishedRow(
-        MockHistoryItem mockSession, SoloMock solo, Func<DateTimeOffset, DateOnly> dayOf)
+        MockHistoryItem mock, SoloMock solo, Func<DateTimeOffset, DateOnly> dayOf)
     {
         var score = SoloScore.OfAnswered(solo);
 
         // The app itself pauses and resumes a session when it starts after an outage.
         var at = solo.MockState.Session.Events
             .Last(mockEvent => mockEvent.Kind is not (MockEventKind.Paused or MockEventKind.Resumed)).At;
-        return new ScoreRow(ScoreKind.Mock, mockSession.Session.Id.ToString(), dayOf(at), at)
+        return new ScoreRow(ScoreKind.Mock, mock.Session.Id.ToString(), dayOf(at), at)
         {
-            Title = mockSession.Title,
+            Title = mock.Title,
             Answered = new Score(score.Right, score.Total),
             IsUnfinished = true,
             Note = solo.Plan.Mode == SoloMode.Drills ? DrillsOnly : null,
         };
     }
 
-    private static string DescribePoints(MockHistoryItem mockSession, MockResult? result, List<MockEvent> grades)
+    private static string DescribePoints(MockHistoryItem mock, MockResult? result, List<MockEvent> grades)
     {
         if (result is { HasAssistant: true })
         {
@@ -112,14 +112,14 @@ internal sealed class MockScoreReader(
         }
 
         var points = result is null
-            ? MockGrades.Of(mockSession.Session, grades).ComputeScore(mockSession.Mock)
+            ? MockGrades.Of(mock.Session, grades).ComputeScore(mock.Mock)
             : new Tally(result.OutOf, result.Points);
         if (points.Count == 0)
         {
             return "Not scored";
         }
 
-        var isMostlyGraded = 2 * points.Count > mockSession.Mock.Stages.Sum(stage => stage.Rubric.Length);
+        var isMostlyGraded = 2 * points.Count > mock.Mock.Stages.Sum(stage => stage.Rubric.Length);
         return $"{ReportVerdict.FormatScore(points)} {(isMostlyGraded ? "points" : "graded points")}";
     }
 }

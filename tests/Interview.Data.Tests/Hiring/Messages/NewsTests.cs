@@ -90,12 +90,12 @@ public abstract class NewsTests(Database database)
         database.Clock.Advance(TimeSpan.FromMinutes(1));
 
         await database.TeamQuestions.ApplyStep(
-            team.Curator, team.Id, id, item.ContentHash, TeamQuestionStep.SentToReview, "", Cancel);
+            team.Curator, team.Id, id, item.ContentHash, ReviewStep.SentToReview, "", Cancel);
         var asked = await Waiting(team);
         var told = await ListNotified(team, NoticeKinds.ApprovalDue);
         database.Clock.Advance(TimeSpan.FromMinutes(1));
         await database.TeamQuestions.ApplyStep(
-            team.Reviewer, team.Id, id, item.ContentHash, TeamQuestionStep.SentBack, "", Cancel);
+            team.Reviewer, team.Id, id, item.ContentHash, ReviewStep.SentBack, "", Cancel);
 
         Assert.Equal(["Owner 1", "Reviewer 1"], told);
         Assert.Equal(["Reviewer ApprovalDue", "Owner ApprovalDue"], asked);
@@ -115,7 +115,7 @@ public abstract class NewsTests(Database database)
         database.Clock.Advance(TimeSpan.FromMinutes(1));
         var draft = (await database.SetReviews.Find(team.Owner, team.Id, set, Cancel))!.ContentHash;
         await database.SetReviews.ApplyStep(
-            team.Owner, team.Id, set, draft, TeamQuestionStep.SentBack, "Shorter", Cancel);
+            team.Owner, team.Id, set, draft, ReviewStep.SentBack, "Shorter", Cancel);
         var sentBack = await Waiting(team);
         await database.Sets.Save(team.Curator, team.Id, set, "Senior", SetDefinition.Empty, Cancel);
 
@@ -149,10 +149,10 @@ public abstract class NewsTests(Database database)
         Task<Email?> Write(Digest digest) => Task.FromResult(
             digest.TeamId == team.Id
             && digest.Notices.SingleOrDefault(notice => notice.Kind == kind) is { } notice
-                ? new Email(digest.Address, "News", $"{RoleOf(digest.User)} {notice.Count}")
+                ? new Email(digest.Address, "News", $"{GetRole(digest.User)} {notice.Count}")
                 : null);
 
-        TeamRole RoleOf(Guid user) => Enum.GetValues<TeamRole>().Single(role => team.As(role) == user);
+        TeamRole GetRole(Guid user) => Enum.GetValues<TeamRole>().Single(role => team.As(role) == user);
     }
 
     private async Task<List<string>> Waiting(TestTeam team)

@@ -18,19 +18,19 @@ public abstract class SetReviewTests(Database database)
 
         Assert.Equal((true, false), (own.IsInReview, own.CanApprove));
         Assert.Equal(
-            TeamOutcome.SelfApproval, await Take(team, team.Curator, set, own.ContentHash, TeamQuestionStep.Published));
+            TeamOutcome.SelfApproval, await Take(team, team.Curator, set, own.ContentHash, ReviewStep.Published));
         Assert.True(review.CanApprove);
         Assert.Equal(
             TeamOutcome.Succeeded,
-            await Take(team, team.Reviewer, set, review.ContentHash, TeamQuestionStep.Published));
+            await Take(team, team.Reviewer, set, review.ContentHash, ReviewStep.Published));
         Assert.Equal(
             TeamOutcome.StepNotAllowed,
-            await Take(team, team.Owner, set, review.ContentHash, TeamQuestionStep.Published));
+            await Take(team, team.Owner, set, review.ContentHash, ReviewStep.Published));
 
         var after = (await Review(team, team.Reviewer, set))!;
         Assert.False(after.IsInReview);
         Assert.Equal(
-            [TeamQuestionStep.SentToReview, TeamQuestionStep.Published], after.Events.Select(other => other.Step));
+            [ReviewStep.SentToReview, ReviewStep.Published], after.Events.Select(other => other.Step));
         Assert.Equal(1, await Versions(team, set));
     }
 
@@ -47,7 +47,7 @@ public abstract class SetReviewTests(Database database)
 
         Assert.Equal(
             TeamOutcome.EditConflict,
-            await Take(team, team.Reviewer, set, before.ContentHash, TeamQuestionStep.Published));
+            await Take(team, team.Reviewer, set, before.ContentHash, ReviewStep.Published));
         Assert.Equal(0, await Versions(team, set));
     }
 
@@ -59,13 +59,13 @@ public abstract class SetReviewTests(Database database)
 
         Assert.Equal(
             TeamOutcome.CommentRequired,
-            await Take(team, team.Reviewer, set, review.ContentHash, TeamQuestionStep.Commented));
+            await Take(team, team.Reviewer, set, review.ContentHash, ReviewStep.Commented));
         Assert.Equal(
             TeamOutcome.Succeeded,
-            await Take(team, team.Reviewer, set, review.ContentHash, TeamQuestionStep.SentBack, "Too long"));
+            await Take(team, team.Reviewer, set, review.ContentHash, ReviewStep.SentBack, "Too long"));
         Assert.Equal(
             TeamOutcome.StepNotAllowed,
-            await Take(team, team.Reviewer, set, review.ContentHash, TeamQuestionStep.Published));
+            await Take(team, team.Reviewer, set, review.ContentHash, ReviewStep.Published));
 
         var after = (await Review(team, team.Curator, set))!;
         Assert.Equal((false, "Too long"), (after.IsInReview, after.Events[^1].Comment));
@@ -76,7 +76,7 @@ public abstract class SetReviewTests(Database database)
         database.SetReviews.Find(member, team.Id, set, Learner.Cancel);
 
     private Task<TeamOutcome> Take(
-        TestTeam team, Guid member, Guid set, string contentHash, TeamQuestionStep step, string comment = "")
+        TestTeam team, Guid member, Guid set, string contentHash, ReviewStep step, string comment = "")
     {
         // Events are ordered by timestamp.
         database.Clock.Advance(TimeSpan.FromMilliseconds(1));

@@ -41,7 +41,7 @@ public abstract class TeamQuestionTests(Database database)
     {
         var team = await TestTeam.Create(database);
         var first = await Written(team);
-        await Take(team, team.Curator, await Written(team), TeamQuestionStep.SentToReview);
+        await Take(team, team.Curator, await Written(team), ReviewStep.SentToReview);
         await Written(team);
         Assert.Equal(
             TeamOutcome.ApprovalRequired,
@@ -49,8 +49,8 @@ public abstract class TeamQuestionTests(Database database)
 
         await database.TeamStore.RequireApproval(team.Owner, team.Id, isWanted: false, Learner.Cancel);
 
-        Assert.Equal(TeamOutcome.StepNotAllowed, await Take(team, team.Reviewer, first, TeamQuestionStep.Published));
-        Assert.Equal(TeamOutcome.Succeeded, await Take(team, team.Curator, first, TeamQuestionStep.Published));
+        Assert.Equal(TeamOutcome.StepNotAllowed, await Take(team, team.Reviewer, first, ReviewStep.Published));
+        Assert.Equal(TeamOutcome.Succeeded, await Take(team, team.Curator, first, ReviewStep.Published));
         Assert.Equal(2, (await QuestionStore.PublishWaiting(team.Curator, team.Id, Learner.Cancel)).Value);
         var teamQuestions = (await QuestionStore.ListForTeam(team.Owner, team.Id, Learner.Cancel))!;
         Assert.All(teamQuestions, teamQuestion => Assert.Equal(TeamQuestionState.Published, teamQuestion.State));
@@ -62,15 +62,15 @@ public abstract class TeamQuestionTests(Database database)
         var team = await TestTeam.Create(database);
         var question = await Written(team);
 
-        Assert.Equal(TeamOutcome.Succeeded, await Take(team, team.Curator, question, TeamQuestionStep.SentToReview));
-        Assert.Equal(TeamOutcome.SelfApproval, await Take(team, team.Curator, question, TeamQuestionStep.Published));
-        Assert.Equal(TeamOutcome.NotFound, await Take(team, team.Viewer, question, TeamQuestionStep.Published));
-        Assert.Equal(TeamOutcome.Succeeded, await Take(team, team.Reviewer, question, TeamQuestionStep.Published));
+        Assert.Equal(TeamOutcome.Succeeded, await Take(team, team.Curator, question, ReviewStep.SentToReview));
+        Assert.Equal(TeamOutcome.SelfApproval, await Take(team, team.Curator, question, ReviewStep.Published));
+        Assert.Equal(TeamOutcome.NotFound, await Take(team, team.Viewer, question, ReviewStep.Published));
+        Assert.Equal(TeamOutcome.Succeeded, await Take(team, team.Reviewer, question, ReviewStep.Published));
 
         var teamQuestion = (await QuestionStore.Find(team.Viewer, team.Id, question.Id, Learner.Cancel))!;
         Assert.Equal(TeamQuestionState.Published, teamQuestion.State);
         Assert.Equal(
-            [TeamQuestionStep.Written, TeamQuestionStep.SentToReview, TeamQuestionStep.Published],
+            [ReviewStep.Written, ReviewStep.SentToReview, ReviewStep.Published],
             teamQuestion.Events.Select(other => other.Step).Order());
     }
 
@@ -79,15 +79,15 @@ public abstract class TeamQuestionTests(Database database)
     {
         var team = await TestTeam.Create(database);
         var question = await Written(team);
-        await Take(team, team.Curator, question, TeamQuestionStep.SentToReview);
-        await Take(team, team.Reviewer, question, TeamQuestionStep.Published);
+        await Take(team, team.Curator, question, ReviewStep.SentToReview);
+        await Take(team, team.Reviewer, question, ReviewStep.Published);
 
         var changed = database.Own.Parse(question.Id, $"{question.Id}: Another text").Question!;
         Assert.Equal(TeamOutcome.Succeeded, await QuestionStore.Save(team.Owner, team.Id, changed, Learner.Cancel));
 
         Assert.Equal(
             TeamOutcome.EditConflict,
-            await Take(team, team.Reviewer, question, TeamQuestionStep.Commented, "I read the old text."));
+            await Take(team, team.Reviewer, question, ReviewStep.Commented, "I read the old text."));
         var teamQuestion = Assert.Single((await QuestionStore.ListForTeam(team.Viewer, team.Id, Learner.Cancel))!);
         Assert.Equal((changed, TeamQuestionState.Draft), (teamQuestion.Question, teamQuestion.State));
         var texts = await database.Services.GetRequiredService<TeamQuestionHistories>()
@@ -102,14 +102,14 @@ public abstract class TeamQuestionTests(Database database)
         var question = await Written(team);
 
         Assert.Equal(
-            TeamOutcome.CommentRequired, await Take(team, team.Reviewer, question, TeamQuestionStep.Commented));
+            TeamOutcome.CommentRequired, await Take(team, team.Reviewer, question, ReviewStep.Commented));
         Assert.Equal(
             TeamOutcome.Succeeded,
-            await Take(team, team.Reviewer, question, TeamQuestionStep.Commented, "Can a refund be partial?"));
-        Assert.Equal(TeamOutcome.StepNotAllowed, await Take(team, team.Reviewer, question, TeamQuestionStep.SentBack));
-        await Take(team, team.Curator, question, TeamQuestionStep.SentToReview);
+            await Take(team, team.Reviewer, question, ReviewStep.Commented, "Can a refund be partial?"));
+        Assert.Equal(TeamOutcome.StepNotAllowed, await Take(team, team.Reviewer, question, ReviewStep.SentBack));
+        await Take(team, team.Curator, question, ReviewStep.SentToReview);
         Assert.Equal(
-            TeamOutcome.Succeeded, await Take(team, team.Reviewer, question, TeamQuestionStep.SentBack, "Not yet."));
+            TeamOutcome.Succeeded, await Take(team, team.Reviewer, question, ReviewStep.SentBack, "Not yet."));
 
         Assert.Equal(TeamQuestionState.Draft, (await QuestionStore.Find(
             team.Owner, team.Id, question.Id, Learner.Cancel))!.State);
@@ -132,7 +132,7 @@ public abstract class TeamQuestionTests(Database database)
     {
         var team = await TestTeam.Create(database);
         var question = await Written(team);
-        await Take(team, team.Curator, question, TeamQuestionStep.SentToReview);
+        await Take(team, team.Curator, question, ReviewStep.SentToReview);
         var quiz = new Quiz(
             "set", "Senior", new RichText("", ""), TimeSpan.FromMinutes(5), [new QuizSection("1", "Core", [question])]);
         await database.Sessions.Start(team.Reviewer, quiz, QuizMode.Exam, asksConfidence: false, Learner.Cancel);
@@ -153,7 +153,7 @@ public abstract class TeamQuestionTests(Database database)
     }
 
     private Task<TeamOutcome> Take(
-        TestTeam team, Guid member, Question question, TeamQuestionStep step, string comment = "") =>
+        TestTeam team, Guid member, Question question, ReviewStep step, string comment = "") =>
         QuestionStore.ApplyStep(member, team.Id, question.Id, question.ContentHash, step, comment, Learner.Cancel);
 }
 

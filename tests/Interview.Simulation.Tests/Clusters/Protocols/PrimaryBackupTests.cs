@@ -93,7 +93,7 @@ public sealed class PrimaryBackupTests
         var lostWithoutFence = 0;
         for (var seed = 0UL; seed < 100; seed++)
         {
-            var options = Safe with { Writes = 200, HeartbeatMicroseconds = 50_000, MostFailovers = 3 };
+            var options = Safe with { Writes = 200, HeartbeatMicroseconds = 50_000, MaxFailovers = 3 };
 
             Assert.Equal(0, ReplicationSafety.Lost(Troubled(options, seed).States.ToArray()));
             var unfenced = Troubled(options with { IsFenced = false }, seed);

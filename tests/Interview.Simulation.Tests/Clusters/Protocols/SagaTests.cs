@@ -14,7 +14,7 @@ public sealed class SagaTests
     [InlineData(0), InlineData(1), InlineData(2), InlineData(3)]
     public void Every_run_ends_with_all_done_or_all_compensated_also_when_the_orchestrator_crashes(int failing)
     {
-        var found = Search(new SagaOptions(3) { FailingStep = failing, FailureChance = .5, MostFailures = 2 });
+        var found = Search(new SagaOptions(3) { FailingStep = failing, FailureChance = .5, MaxFailures = 2 });
 
         Assert.Equal(Outcome.Holds, found.Verdicts[0].Outcome);
     }

@@ -7,7 +7,7 @@ public sealed class MajorityGroupTests
 {
     [Fact]
     public void Rounding_never_takes_availability_above_one() => Assert.All(
-        Enumerable.Range(1, MajorityGroup.MostNodes),
+        Enumerable.Range(1, MajorityGroup.MaxNodes),
         nodes => Assert.InRange(new MajorityGroup(nodes).Availability(0.9).Value, 0.8, 1));
 
     [Theory]

@@ -52,9 +52,9 @@ public sealed class HashRingTests
         var ring = new HashRing(
             ["n0", "n1", "n2"], 1, text => text switch { "n0#0" => 10, "n1#0" => 20, "n2#0" => 30, _ => 15 });
 
-        Assert.Equal([0, 0, 1, 1, 2, 0], new UInt128[] { 0, 10, 11, 20, 21, 31 }.Select(ring.OwnerOf));
-        Assert.Equal(1, ring.OwnerOf("any key"));
-        Assert.Equal([2, 0, 1], ring.OwnersOf(25, 3));
+        Assert.Equal([0, 0, 1, 1, 2, 0], new UInt128[] { 0, 10, 11, 20, 21, 31 }.Select(ring.GetOwner));
+        Assert.Equal(1, ring.GetOwner("any key"));
+        Assert.Equal([2, 0, 1], ring.GetOwners(25, 3));
     }
 
     [Theory]
@@ -95,9 +95,9 @@ public sealed class HashRingTests
         var ring = Ring(5, 8);
         Assert.All(Keys.Take(500), key =>
         {
-            var owners = ring.OwnersOf(Md5Position.Of(key), 3);
+            var owners = ring.GetOwners(Md5Position.Of(key), 3);
             Assert.Equal(3, owners.Distinct().Count());
-            Assert.Equal(ring.OwnerOf(key), owners[0]);
+            Assert.Equal(ring.GetOwner(key), owners[0]);
         });
     }
 
@@ -109,11 +109,11 @@ public sealed class HashRingTests
         Assert.Contains("Must be from 1 to 10000", refused.Message, StringComparison.Ordinal);
         Assert.Throws<ArgumentOutOfRangeException>(() => Ring(0, 1));
         Assert.Throws<ArgumentException>(() => new HashRing(["a", "b", "a"], 1, Md5Position.Of));
-        Assert.Throws<ArgumentOutOfRangeException>(() => Ring(2, 1).OwnersOf(0, 3));
+        Assert.Throws<ArgumentOutOfRangeException>(() => Ring(2, 1).GetOwners(0, 3));
     }
 
     private static HashRing Ring(int nodes, int points) =>
         new([.. Enumerable.Range(0, nodes).Select(i => $"n{i}")], points, Md5Position.Of);
 
-    private static ImmutableArray<int> Owners(int nodes, int points) => [.. Keys.Select(Ring(nodes, points).OwnerOf)];
+    private static ImmutableArray<int> Owners(int nodes, int points) => [.. Keys.Select(Ring(nodes, points).GetOwner)];
 }

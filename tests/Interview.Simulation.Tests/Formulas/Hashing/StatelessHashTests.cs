@@ -17,11 +17,12 @@ public sealed class StatelessHashTests
     [InlineData(0xdeadbeef, "0 1 2 3 3 5 5 5 5 5 5 5 5 5 5 5 16 16 16")]
     [InlineData(0x0ddc0ffeebadf00d, "0 1 2 2 2 2 2 2 2 2 2 2 2 2 2 15 15 15 15")]
     public void Jump_hash_gives_the_published_buckets(ulong key, string buckets) =>
-        Assert.Equal(buckets, string.Join(' ', Enumerable.Range(1, 19).Select(count => JumpHash.BucketOf(key, count))));
+        Assert.Equal(
+            buckets, string.Join(' ', Enumerable.Range(1, 19).Select(count => JumpHash.GetBucket(key, count))));
 
     [Fact]
     public void Without_buckets_there_is_no_jump() =>
-        Assert.Throws<ArgumentOutOfRangeException>(() => JumpHash.BucketOf(0, 0));
+        Assert.Throws<ArgumentOutOfRangeException>(() => JumpHash.GetBucket(0, 0));
 
     [Theory]
     [InlineData(1)]
@@ -84,5 +85,5 @@ public sealed class StatelessHashTests
         (ulong)Md5Position.Of($"{node} offset"), (ulong)Md5Position.Of($"{node} skip"), size);
 
     private static ImmutableArray<int> Jumped(int buckets) =>
-        [.. Enumerable.Range(0, 20_000).Select(key => JumpHash.BucketOf((ulong)Md5Position.Of($"{key}"), buckets))];
+        [.. Enumerable.Range(0, 20_000).Select(key => JumpHash.GetBucket((ulong)Md5Position.Of($"{key}"), buckets))];
 }

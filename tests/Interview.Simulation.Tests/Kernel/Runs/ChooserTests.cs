@@ -11,10 +11,10 @@ public sealed class ChooserTests
     [Fact]
     public void Equal_seeds_give_equal_runs_and_others_give_others()
     {
-        ushort[] RunOf(ulong seed) => [.. RandomRun.Of(new TwoPhaseCommit(4), new SeededChooser(seed), 30).Choices];
+        ushort[] GetRun(ulong seed) => [.. RandomRun.Of(new TwoPhaseCommit(4), new SeededChooser(seed), 30).Choices];
 
-        Assert.Equal(RunOf(1), RunOf(1));
-        Assert.NotEqual(RunOf(1), RunOf(2));
+        Assert.Equal(GetRun(1), GetRun(1));
+        Assert.NotEqual(GetRun(1), GetRun(2));
     }
 
     [Fact]

@@ -59,9 +59,9 @@ public sealed class RunLinkTests
     public void A_text_is_measured_before_it_is_read()
     {
         const string Start = "1.quorum.1.42..";
-        var longest = Start.PadRight(RunLink.MostLength, 'A');
+        var longest = Start.PadRight(RunLink.MaxLength, 'A');
 
-        Assert.Equal(RunLink.MostLength - Start.Length, RunLink.Read(longest).Choices.Length);
+        Assert.Equal(RunLink.MaxLength - Start.Length, RunLink.Read(longest).Choices.Length);
         Assert.Equal(
             "Character 2001: expected the end, as a link has at most 2000 characters.",
             Assert.Throws<FormatException>(() => RunLink.Read(longest + "A")).Message);

@@ -41,7 +41,7 @@ public sealed class ClusterSizeScenarioTests
     {
         var fact = Run(query).Find("availability")!;
 
-        Assert.True(fact.Value.IsSaidBy(chance), fact.Value.Text);
+        Assert.True(fact.Value.IsMatchedBy(chance), fact.Value.Text);
         var likely = fact.Sampled!.Likely;
         Assert.InRange(((DecimalValue)fact.Value).Number, likely.Low - .005, likely.High + .005);
     }

@@ -13,7 +13,7 @@ public sealed class CrossShardScenarioTests
     [InlineData("shards=2&f=1", "1.0")]
     [InlineData("shards=1&f=1", "1")]
     public void Each_two_shard_transaction_costs_the_capacity_of_two(string query, string capacity) =>
-        Assert.True(Ran.Value("cross-shard", query, "capacity").IsSaidBy(capacity));
+        Assert.True(Ran.Value("cross-shard", query, "capacity").IsMatchedBy(capacity));
 
     [Theory]
     [InlineData("p=0.01&width=5", "4.9%")]
@@ -24,7 +24,7 @@ public sealed class CrossShardScenarioTests
         var fact = Ran.Scenario("cross-shard", query).Find("scatter-slow")!;
         var exact = ((DecimalValue)fact.Value).Number;
 
-        Assert.True(fact.Value.IsSaidBy(share));
+        Assert.True(fact.Value.IsMatchedBy(share));
         Assert.Equal(exact, fact.Sampled!.Share, 4 * Math.Sqrt(exact * (1 - exact) / fact.Sampled.Trials));
     }
 

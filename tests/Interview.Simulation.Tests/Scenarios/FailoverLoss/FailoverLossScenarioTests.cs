@@ -21,7 +21,7 @@ public sealed class FailoverLossScenarioTests
     {
         var run = Ran.Scenario("failover-loss", query);
 
-        Assert.True(run.Find("lost")!.Value.IsSaidBy(lost));
+        Assert.True(run.Find("lost")!.Value.IsMatchedBy(lost));
         Assert.Equal(lost == "0", Assert.Single(run.Verdicts).Holds);
         Ran.Check(run);
     }

@@ -77,9 +77,9 @@ public sealed class GeoSearchScenarioTests
     public void A_search_reads_the_next_ring_while_it_can_hold_a_closer_driver(double density)
     {
         const int Steps = 1000;
-        const int MostRings = 40;
+        const int MaxRings = 40;
         var cells = 1.0;
-        for (var ring = 0; ring < MostRings; ring++)
+        for (var ring = 0; ring < MaxRings; ring++)
         {
             var goesOn = 0.0;
             for (var i = 0; i < Steps; i++)

@@ -33,7 +33,7 @@ public sealed class HotKeyScenarioTests
         var fact = Ran.Scenario("hot-key", query).Find("hottest-share")!;
         var exact = ((DecimalValue)fact.Value).Number;
 
-        Assert.True(fact.Value.IsSaidBy(share));
+        Assert.True(fact.Value.IsMatchedBy(share));
         Assert.Equal(exact, fact.Sampled!.Share, 4 * Math.Sqrt(exact * (1 - exact) / fact.Sampled.Trials) + 1e-12);
     }
 
@@ -43,7 +43,7 @@ public sealed class HotKeyScenarioTests
     [InlineData("keys=1000000", "6.95%")]
     [InlineData("exponent=0", "0.1%")]
     public void The_hot_key_has_its_share_by_Zipfs_law(string query, string share) =>
-        Assert.True(Ran.Value("hot-key", query, "top-share").IsSaidBy(share));
+        Assert.True(Ran.Value("hot-key", query, "top-share").IsMatchedBy(share));
 
     // Sums each key's share (1/i over the 1,000th harmonic number) on the shard that it hashes to.
     [Theory, InlineData(7), InlineData(100), InlineData(1000)]
@@ -102,7 +102,7 @@ public sealed class HotKeyScenarioTests
     {
         var run = Ran.Scenario("hot-key", $"headroom=10&sized-for=100&shards={shards}");
 
-        Assert.True(run.Find("capacity")!.Value.IsSaidBy("10%"));
+        Assert.True(run.Find("capacity")!.Value.IsMatchedBy("10%"));
         Assert.False(Assert.Single(run.Verdicts).Holds);
     }
 

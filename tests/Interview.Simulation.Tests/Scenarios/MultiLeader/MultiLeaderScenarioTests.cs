@@ -15,7 +15,7 @@ public sealed class MultiLeaderScenarioTests
         var fact = Ran.Scenario("multi-leader", query).Find("conflict-share")!;
         var exact = ((DecimalValue)fact.Value).Number;
 
-        Assert.True(fact.Value.IsSaidBy(share));
+        Assert.True(fact.Value.IsMatchedBy(share));
         if (fact.Sampled is { } sampled)
         {
             Assert.Equal(exact, sampled.Share, 4 * Math.Sqrt(exact * (1 - exact) / sampled.Trials));
@@ -33,7 +33,7 @@ public sealed class MultiLeaderScenarioTests
         {
             var run = Ran.Scenario("multi-leader", query, seed);
 
-            Assert.True(run.Find("lost-share")!.Value.IsSaidBy(lost));
+            Assert.True(run.Find("lost-share")!.Value.IsMatchedBy(lost));
             Assert.Equal(holds, Assert.Single(run.Verdicts).Holds);
             Ran.Check(run);
         }

@@ -39,7 +39,7 @@ public sealed class PartitionScenarioTests
     {
         var run = Run($"{query}&policy=majority");
 
-        Assert.True(run.Find("served")!.Value.IsSaidBy(served));
+        Assert.True(run.Find("served")!.Value.IsMatchedBy(served));
         Assert.Equal(writers, run.Find("writers")!.Value.Text);
         Assert.Equal("0", run.Find("conflicts")!.Value.Text);
         Assert.Equal("0", run.Find("stale-reads")!.Value.Text);
@@ -56,7 +56,7 @@ public sealed class PartitionScenarioTests
     {
         var run = Run($"{query}&policy=accept");
 
-        Assert.True(run.Find("served")!.Value.IsSaidBy("100 %"));
+        Assert.True(run.Find("served")!.Value.IsMatchedBy("100 %"));
         Assert.Equal(new WholeValue(conflicts), run.Find("conflicts")!.Value);
         Assert.Equal(new WholeValue(staleReads), run.Find("stale-reads")!.Value);
         Assert.Equal(conflicts == 0, run.Verdicts[0].Holds);
@@ -86,7 +86,7 @@ public sealed class PartitionScenarioTests
 
     [Fact]
     public void Clients_without_a_majority_wait_for_the_whole_split() =>
-        Assert.True(Run("n=5&a=3&b=2&policy=majority&duration=30").Find("unserved")!.Value.IsSaidBy("60"));
+        Assert.True(Run("n=5&a=3&b=2&policy=majority&duration=30").Find("unserved")!.Value.IsMatchedBy("60"));
 
     [Fact]
     public void The_verdicts_give_their_numbers()

@@ -33,7 +33,7 @@ public sealed class PbsScenarioTests
             ? fraction.Number.ToDouble()
             : ((DecimalValue)fact.Value).Number;
 
-        Assert.True(fact.Value.IsSaidBy(chance), fact.Value.Text);
+        Assert.True(fact.Value.IsMatchedBy(chance), fact.Value.Text);
         Assert.Equal(exact, fact.Sampled!.Share, 4 * Math.Sqrt(exact * (1 - exact) / fact.Sampled.Trials) + 1e-12);
     }
 

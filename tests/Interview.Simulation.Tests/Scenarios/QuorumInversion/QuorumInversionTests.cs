@@ -30,11 +30,11 @@ public sealed class QuorumInversionTests
         Assert.Equal(firstNew, run.Find("first-new")!.Value.Text);
         Assert.Equal(secondOld, run.Find("second-old")!.Value.Text);
         Assert.Equal(inversion, run.Find("inversion")!.Value.Text);
-        Assert.True(run.Find("inversion")!.Value.IsSaidBy(inversion));
+        Assert.True(run.Find("inversion")!.Value.IsMatchedBy(inversion));
     }
 
     [Fact]
-    public void In_percent_it_is_22_point_2() => Assert.True(Run("").Find("inversion")!.Value.IsSaidBy("22.2 %"));
+    public void In_percent_it_is_22_point_2() => Assert.True(Run("").Find("inversion")!.Value.IsMatchedBy("22.2 %"));
 
     [Theory]
     [InlineData("r=1&write-back=on", "2/9")]

@@ -21,7 +21,7 @@ public sealed class RaftElectionScenarioTests
     {
         var fact = Run(query).Find("risk")!;
 
-        Assert.True(fact.Value.IsSaidBy(risk), fact.Value.Text);
+        Assert.True(fact.Value.IsMatchedBy(risk), fact.Value.Text);
         Assert.InRange(
             ((DecimalValue)fact.Value).Number, fact.Sampled!.Likely.Low - .01, fact.Sampled.Likely.High + .01);
     }
@@ -32,7 +32,7 @@ public sealed class RaftElectionScenarioTests
     [InlineData("n=7&w=200", "178.57")]
     [InlineData("n=4&w=300", "225")]
     public void The_first_follower_stands_after_the_known_mean(string query, string mean) =>
-        Assert.True(Run(query).Find("mean-earliest")!.Value.IsSaidBy(mean));
+        Assert.True(Run(query).Find("mean-earliest")!.Value.IsMatchedBy(mean));
 
     /// <summary>A separate program got 1.58%, 47.12%, and 57.79% from 400,000 samples.</summary>
     [Theory]
@@ -40,7 +40,7 @@ public sealed class RaftElectionScenarioTests
     [InlineData("n=6&w=100&d=30", "47.178 %")]
     [InlineData("n=4&w=100&d=25", "57.8125 %")]
     public void Votes_split_where_rivals_take_the_majority_away(string query, string split) =>
-        Assert.True(Run(query).Find("split")!.Value.IsSaidBy(split));
+        Assert.True(Run(query).Find("split")!.Value.IsMatchedBy(split));
 
     /// <summary>A separate program counted all orders of the timeouts.</summary>
     [Theory]
@@ -55,7 +55,7 @@ public sealed class RaftElectionScenarioTests
     {
         var fact = Run(query).Find("split")!;
 
-        Assert.True(fact.Value.IsSaidBy(split), fact.Value.Text);
+        Assert.True(fact.Value.IsMatchedBy(split), fact.Value.Text);
         var exact = fact.Value is DecimalValue { Number: var number } ? number : 0;
         Assert.InRange(fact.Sampled!.Share, exact - .03, exact + .03);
     }
@@ -64,8 +64,8 @@ public sealed class RaftElectionScenarioTests
     public void An_old_leader_that_is_back_also_waits()
     {
         // 1 - (1 - 10/150)^5, and 150 ms + 150 ms / 6.
-        Assert.True(Run("leader-up=on").Find("risk")!.Value.IsSaidBy("29.18 %"));
-        Assert.True(Run("leader-up=on").Find("mean-earliest")!.Value.IsSaidBy("175"));
+        Assert.True(Run("leader-up=on").Find("risk")!.Value.IsMatchedBy("29.18 %"));
+        Assert.True(Run("leader-up=on").Find("mean-earliest")!.Value.IsMatchedBy("175"));
     }
 
     [Fact]
@@ -113,7 +113,7 @@ public sealed class RaftElectionScenarioTests
     {
         var run = Run("w=1");
 
-        Assert.True(run.Find("split")!.Value.IsSaidBy("100 %"));
+        Assert.True(run.Find("split")!.Value.IsMatchedBy("100 %"));
         Assert.Equal(4, run.Trace.Events.Count(other => other.Kind == TraceEventKind.Timer));
     }
 

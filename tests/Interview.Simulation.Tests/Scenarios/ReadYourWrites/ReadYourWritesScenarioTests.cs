@@ -39,7 +39,7 @@ public sealed class ReadYourWritesScenarioTests
     {
         var fact = Run(query).Find("late-chance")!;
 
-        Assert.True(fact.Value.IsSaidBy(chance));
+        Assert.True(fact.Value.IsMatchedBy(chance));
         var exact = ((DecimalValue)fact.Value).Number;
         Assert.InRange(fact.Sampled!.Share - exact, -.014, .014);
     }

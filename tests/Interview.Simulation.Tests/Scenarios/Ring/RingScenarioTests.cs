@@ -18,7 +18,7 @@ public sealed class RingScenarioTests
     [InlineData("scheme=slots&n=3", "25%")]
     [InlineData("scheme=slots&n=4&change=remove", "25%")]
     public void The_expected_share_of_moved_keys_follows_from_the_scheme(string query, string share) =>
-        Assert.True(Ran.Value("ring", query, "moved").IsSaidBy(share));
+        Assert.True(Ran.Value("ring", query, "moved").IsMatchedBy(share));
 
     [Theory]
     [InlineData("scheme=ring&n=4&v=1", "41.76%", 1)]
@@ -35,7 +35,7 @@ public sealed class RingScenarioTests
     [InlineData("scheme=mod&n=10", "90.685%", 10)]
     public void The_sample_of_hashed_keys_moves_as_recomputed_elsewhere(string query, string share, int donors)
     {
-        Assert.True(Ran.Value("ring", query, "moved-sample").IsSaidBy(share));
+        Assert.True(Ran.Value("ring", query, "moved-sample").IsMatchedBy(share));
         Assert.Equal(new WholeValue(donors), Ran.Value("ring", query, "donors"));
     }
 
@@ -45,7 +45,7 @@ public sealed class RingScenarioTests
     [InlineData("maglev")]
     public void The_other_hashes_move_about_a_fifth_of_the_keys_to_a_fifth_node(string scheme)
     {
-        Assert.True(Ran.Value("ring", $"scheme={scheme}", "moved").IsSaidBy("20%"));
+        Assert.True(Ran.Value("ring", $"scheme={scheme}", "moved").IsMatchedBy("20%"));
         Assert.InRange(((DecimalValue)Ran.Value("ring", $"scheme={scheme}", "moved-sample")).Number, 0.19, 0.21);
     }
 
@@ -59,18 +59,18 @@ public sealed class RingScenarioTests
     [InlineData(5, "45.7%")]
     [InlineData(10, "29.3%")]
     public void One_point_a_node_is_expected_to_be_lopsided(int nodes, string share) =>
-        Assert.True(Ran.Value("ring", $"scheme=ring&n={nodes}", "largest-expected").IsSaidBy(share));
+        Assert.True(Ran.Value("ring", $"scheme=ring&n={nodes}", "largest-expected").IsMatchedBy(share));
 
     [Theory]
     [InlineData(1, "90.5%")]
     [InlineData(10, "29.9%")]
     [InlineData(100, "9.5%")]
     public void More_points_spread_the_keys_evenly(int points, string spread) =>
-        Assert.True(Ran.Value("ring", $"scheme=ring&n=10&v={points}", "spread").IsSaidBy(spread));
+        Assert.True(Ran.Value("ring", $"scheme=ring&n=10&v={points}", "spread").IsMatchedBy(spread));
 
     [Fact]
     public void The_fullest_of_four_nodes_with_one_point_has_twice_its_share() =>
-        Assert.True(Ran.Value("ring", "scheme=ring&n=4&v=1", "imbalance").IsSaidBy("2.01"));
+        Assert.True(Ran.Value("ring", "scheme=ring&n=4&v=1", "imbalance").IsMatchedBy("2.01"));
 
     [Theory]
     [InlineData("", false, true)]

@@ -40,11 +40,11 @@ public sealed class StaleLeaderScenarioTests
     [InlineData("read=lease-slow-clock", "never")]
     [InlineData("read=local", "no lease")]
     public void A_lease_lasts_longer_by_a_slow_clock(string query, string end) =>
-        Assert.True(Run(query).Find("lease-ends")!.Value.IsSaidBy(end));
+        Assert.True(Run(query).Find("lease-ends")!.Value.IsMatchedBy(end));
 
     [Fact]
     public void A_write_before_the_election_waits_for_the_new_leader() =>
-        Assert.True(Run("write-at=100&timeout=250").Find("committed-at")!.Value.IsSaidBy("250"));
+        Assert.True(Run("write-at=100&timeout=250").Find("committed-at")!.Value.IsMatchedBy("250"));
 
     [Fact]
     public void The_verdict_gives_its_numbers()

@@ -36,13 +36,13 @@ internal sealed class TrackerServer : IAsyncDisposable
         _site = builder.Build();
         _site.MapPatch("/integrations/testing_partners/take_home_tests/{id}", (HttpRequest request) =>
         {
-            _calls.Writer.TryWrite(new Call(request.Path, KeyOf(request), Body: null));
+            _calls.Writer.TryWrite(new Call(request.Path, GetKey(request), Body: null));
             return Results.NoContent();
         });
         _site.MapPost("/assessment.update", (HttpRequest request, JsonObject update) =>
         {
-            _calls.Writer.TryWrite(new Call(request.Path, KeyOf(request), update));
-            var success = KeyOf(request) == AshbyKey && IsUpdate(update);
+            _calls.Writer.TryWrite(new Call(request.Path, GetKey(request), update));
+            var success = GetKey(request) == AshbyKey && IsUpdate(update);
             return new { success, errorInfo = success ? null : new { code = "invalid_input", message = "Invalid" } };
         });
         _site.Start();
@@ -81,7 +81,7 @@ internal sealed class TrackerServer : IAsyncDisposable
         value?["identifier"] is not null && value["label"] is not null && value["value"] is not null
         && (string?)value["type"] is "numeric_score" or "numeric_duration_minutes" or "url" or "string";
 
-    private static string KeyOf(HttpRequest request) =>
+    private static string GetKey(HttpRequest request) =>
         AuthenticationHeaderValue.Parse(request.Headers.Authorization!) is { Scheme: "Basic", Parameter: { } text }
         && Encoding.UTF8.GetString(Convert.FromBase64String(text)) is [.. var key, ':']
             ? key

@@ -106,7 +106,7 @@ public sealed class SessionLengthTests(AppWithClock app) : IClassFixture<AppWith
     private static async Task Settle(QuizRun run, Func<char> chooseMove)
     {
         var question = (SingleChoiceQuestion)run.Item.Question;
-        for (var tries = 0; tries < question.MostTries && !run.IsRevealed; tries++)
+        for (var tries = 0; tries < question.MaxTries && !run.IsRevealed; tries++)
         {
             var move = chooseMove();
             var index = Enumerable.Range(0, question.OptionCount).Where(shown => !run.Card.IsTriedOption($"{shown}"))

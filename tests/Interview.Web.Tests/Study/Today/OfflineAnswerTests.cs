@@ -132,7 +132,7 @@ public sealed class OfflineAnswerTests(AppWithClock app) : PlanTest(app)
 
     private async Task<Question> FindListedQuestion(Guid user) => (await LoadDay(user)).List.Items
         .SelectMany(item => item.ToAnswer, (_, id) => Bank.Find(id)!.Draw(1))
-        .First(question => question is SingleChoiceQuestion { MostTries: 3 });
+        .First(question => question is SingleChoiceQuestion { MaxTries: 3 });
 
     private async Task PlayOnline(Guid user, Question question, string[] steps)
     {

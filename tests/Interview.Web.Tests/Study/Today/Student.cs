@@ -44,7 +44,7 @@ internal sealed class Student(IServiceProvider services, Guid user)
     /// <summary>Returns the learner who started a session.</summary>
     public static async Task<Student> FindOwner(App app, string address) => new(
         app.Services,
-        Guid.Parse((string)(await app.Query("SELECT user_id FROM sessions WHERE id = $id", ("$id", IdOf(address))))!));
+        Guid.Parse((string)(await app.Query("SELECT user_id FROM sessions WHERE id = $id", ("$id", GetId(address))))!));
 
     /// <summary>Returns a correct response, or one that scores under 80%.</summary>
     public static string Response(Question question, bool isRight) => question switch
@@ -64,7 +64,7 @@ internal sealed class Student(IServiceProvider services, Guid user)
 
     public bool Knows(Question question) => (!_seen.Add(question.Id) && RemembersAnswers) || !Misses(++_asked);
 
-    public async Task<Session> GetSession(string address) => (await _sessions.Find(user, IdOf(address), Cancel))!;
+    public async Task<Session> GetSession(string address) => (await _sessions.Find(user, GetId(address), Cancel))!;
 
     /// <summary>Goes through a practice session to its end, and reveals the answers that it misses.</summary>
     public async Task<Session> Practice(string address)
@@ -93,7 +93,7 @@ internal sealed class Student(IServiceProvider services, Guid user)
         }
         while (await picker.AskNext(user, await GetSession(address)));
 
-        await _sessions.Finish(user, IdOf(address), Cancel);
+        await _sessions.Finish(user, GetId(address), Cancel);
         return await GetSession(address);
     }
 
@@ -129,7 +129,7 @@ internal sealed class Student(IServiceProvider services, Guid user)
         Interview.Judge.Verdict.Holds,
         Cancel);
 
-    private static Guid IdOf(string address) => Guid.Parse(address.Split('/')[^1]);
+    private static Guid GetId(string address) => Guid.Parse(address.Split('/')[^1]);
 
     private async Task Answer(Session session, SessionItem item, bool isRight, Confidence? confidence = null)
     {

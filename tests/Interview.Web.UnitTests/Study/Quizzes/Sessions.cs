@@ -31,8 +31,8 @@ internal static class Sessions
         Question,
         [0, 1, 2, 3],
         IsFlagged: false,
-        score is { } given ? new GivenAnswer(1, ResponseOf(given), given, confidence, Start.AddMinutes(1)) : null,
+        score is { } given ? new GivenAnswer(1, GetResponse(given), given, confidence, Start.AddMinutes(1)) : null,
         IsSettled: score is not null);
 
-    private static string ResponseOf(double score) => score switch { 1 => "0,2", 0.5 => "0", 0 => "1", _ => "0,1,2" };
+    private static string GetResponse(double score) => score switch { 1 => "0,2", 0.5 => "0", 0 => "1", _ => "0,1,2" };
 }

@@ -16,29 +16,29 @@ public sealed class CandidateLists(
     /// <summary>Returns a page of candidates, or null if the member can't see the query's test or set.</summary>
     public Task<CandidateList?> ListPage(
         Guid user, Guid teamId, CandidateQuery query, CancellationToken cancel = default) =>
-        authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read(user, teamId, TeamRight.Read, async context =>
         {
-            var reader = await CreateReader(work, cancel);
-            var stages = await ListStages(work, reader, query, cancel);
-            return stages is null ? null : await BuildPage(work, reader, query, stages, cancel);
+            var reader = await CreateReader(context, cancel);
+            var stages = await ListStages(context, reader, query, cancel);
+            return stages is null ? null : await BuildPage(context, reader, query, stages, cancel);
         }, cancel);
 
     /// <summary>Lists those of the given stages that the member can see, or returns null if there's none.</summary>
     public Task<IReadOnlyList<HiringStage>?> FindStages(
         Guid user, Guid teamId, IReadOnlyCollection<Guid> stageIds, CancellationToken cancel = default) =>
-        authorizer.Read<IReadOnlyList<HiringStage>?>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyList<HiringStage>?>(user, teamId, TeamRight.Read, async context =>
         {
-            var interviewed = await work.QueryInterviews().Where(row => stageIds.Contains(row.Id))
+            var interviewed = await context.QueryInterviews().Where(row => stageIds.Contains(row.Id))
                 .Select(row => row.CandidateId)
                 .ToListAsync(cancel);
-            var reader = await CreateReader(work, cancel);
+            var reader = await CreateReader(context, cancel);
             var stages = await reader.ListForRecords([.. stageIds, .. interviewed]);
             stages.RemoveAll(stage => !stageIds.Contains(stage.Id));
             return stages.Count == 0 ? null : stages;
         }, cancel);
 
     private async Task<List<HiringStage>?> ListStages(
-        TeamContext work, StageReader reader, CandidateQuery query, CancellationToken cancel)
+        TeamContext context, StageReader reader, CandidateQuery query, CancellationToken cancel)
     {
         if (query.Test is { } test)
         {
@@ -47,8 +47,8 @@ public sealed class CandidateLists(
 
         if (query.Set is { } set)
         {
-            var ranker = new InterviewRanker(work, snapshots, cancel);
-            var exists = await work.QuerySets().AnyAsync(row => row.Id == set, cancel);
+            var ranker = new InterviewRanker(context, snapshots, cancel);
+            var exists = await context.QuerySets().AnyAsync(row => row.Id == set, cancel);
             return exists ? await ranker.Rank(await reader.ListInterviews(new(Set: set))) : null;
         }
 
@@ -56,16 +56,16 @@ public sealed class CandidateLists(
     }
 
     private async Task<CandidateList> BuildPage(
-        TeamContext work,
+        TeamContext context,
         StageReader reader,
         CandidateQuery query,
         List<HiringStage> stages,
         CancellationToken cancel)
     {
-        var statuses = new DecisionStatusReader(work, written, cancel);
-        var loader = new ListedCandidateLoader(work, reader, cancel);
-        var selection = await Select(work, query, stages, loader, statuses);
-        var hasSingleGrader = await Graders.HasSingleGrader(work);
+        var statuses = new DecisionStatusReader(context, written, cancel);
+        var loader = new ListedCandidateLoader(context, reader, cancel);
+        var selection = await Select(context, query, stages, loader, statuses);
+        var hasSingleGrader = await Graders.HasSingleGrader(context);
         var overview = query.Test is { } test
             ? (await reader.LoadScoreboard(test)).Overview with { HasSingleGrader = hasSingleGrader }
             : null;
@@ -82,21 +82,22 @@ public sealed class CandidateLists(
             Sources = await reader.ListSources(),
             UntoldCount = selection.UntoldCount,
             Statuses = (await statuses.List([.. decidable])).ToDictionary(status => status.Id),
-            UngradedAnswers = await CountUngradedAnswers(work, reader, stages, hasSingleGrader),
+            UngradedAnswers = await CountUngradedAnswers(context, reader, stages, hasSingleGrader),
             Undelivered = [.. undelivered.Select(stage => stage.Email!)],
             Overview = overview,
         };
     }
 
     private static async Task<CandidateSelection> Select(
-        TeamContext work,
+        TeamContext context,
         CandidateQuery query,
         List<HiringStage> stages,
         ListedCandidateLoader loader,
         DecisionStatusReader statuses)
     {
         var untold = (await statuses.ListWaiting()).Select(status => status.Id).ToHashSet();
-        var firstRecords = await CandidateIdentity.MapToFirstRecords(work, CandidateIdentity.QueryConnected(work));
+        var firstRecords = await CandidateIdentity.MapToFirstRecords(
+            context, CandidateIdentity.QueryConnected(context));
         var others = query.IsRanking ? await loader.ListOtherStages(stages, firstRecords) : [];
         var marked = TestStage.LeaveToInterviews([.. stages.Concat(others).Select(MarkUntold)]);
         var people = ListedCandidateLoader.GroupByPerson(marked, firstRecords);
@@ -114,16 +115,16 @@ public sealed class CandidateLists(
     }
 
     private static async Task<Dictionary<Guid, int>> CountUngradedAnswers(
-        TeamContext work, StageReader reader, List<HiringStage> stages, bool hasSingleGrader)
+        TeamContext context, StageReader reader, List<HiringStage> stages, bool hasSingleGrader)
     {
-        var gradesAlone = hasSingleGrader && work.Role.Allows(TeamRight.Review);
+        var gradesAlone = hasSingleGrader && context.Role.Allows(TeamRight.Review);
         var tests = stages.OfType<TestStage>()
             .Where(stage => stage.Result.IsForReader || (gradesAlone && stage.Result.ReviewsMissing > 0))
             .Select(stage => stage.Assessment);
         var counts = new Dictionary<Guid, int>();
         foreach (var test in tests.Distinct())
         {
-            if ((await reader.LoadScoreboard(test)).Cohort.CountAwaitingGrade(work.User) is > 0 and var count)
+            if ((await reader.LoadScoreboard(test)).Cohort.CountAwaitingGrade(context.User) is > 0 and var count)
             {
                 counts.Add(test, count);
             }
@@ -132,8 +133,8 @@ public sealed class CandidateLists(
         return counts;
     }
 
-    private async Task<StageReader> CreateReader(TeamContext work, CancellationToken cancel) =>
-        new(work, await work.QueryAssessments().ToListAsync(cancel), reports, written, cancel);
+    private async Task<StageReader> CreateReader(TeamContext context, CancellationToken cancel) =>
+        new(context, await context.QueryAssessments().ToListAsync(cancel), reports, written, cancel);
 
     private static bool HasSeveralRankings(List<InterviewStage> interviews) =>
         interviews.Exists(stage => stage.QuestionsChangedAt is not null)

@@ -7,7 +7,7 @@ namespace Interview.Data.Hiring.People.Table;
 
 /// <summary>Ranks a set's interviews. An edit that would give a test a separate ranking gives them one, too.</summary>
 /// <remarks>No one re-scores interviews or confirms a new key for them, so other edits get a note.</remarks>
-internal sealed class InterviewRanker(TeamContext work, QuestionSnapshots snapshots, CancellationToken cancel)
+internal sealed class InterviewRanker(TeamContext context, QuestionSnapshots snapshots, CancellationToken cancel)
 {
     /// <summary>Lists the newest ranking first, and each with its best recommendation first.</summary>
     public async Task<List<HiringStage>> Rank(IEnumerable<InterviewStage> stages)
@@ -86,8 +86,8 @@ internal sealed class InterviewRanker(TeamContext work, QuestionSnapshots snapsh
             return EditEffect.None;
         }
 
-        var oldText = await snapshots.Load(work.Db, before.Id, before.ContentHash, cancel);
-        var newText = await snapshots.Load(work.Db, after.Id, after.ContentHash, cancel);
+        var oldText = await snapshots.Load(context.Db, before.Id, before.ContentHash, cancel);
+        var newText = await snapshots.Load(context.Db, after.Id, after.ContentHash, cancel);
         var effect = new QuestionEdit(oldText, newText, part: null).Summary.Effect;
         var hasOtherWordingAndKey = effect == EditEffect.Rescored && !TextComparison.IsSameWording(oldText, newText);
         var hasOtherOption = PartMatch.Suggest(TextComparison.PairVariants(oldText, newText)).HasReplacement;

@@ -7,10 +7,10 @@ namespace Interview.Data.Hiring.People.Table;
 public sealed record InterviewStage(StageSource Source, LiveInterview Interview)
     : HiringStage(Interview.Candidate.Id, Interview.Candidate.Assessment, Source)
 {
-    /// <summary>If later interviews of the set ask different questions, when the first of those was held.</summary>
+    /// <summary>When the first interview with different questions was held, or null if none was.</summary>
     public DateTimeOffset? QuestionsChangedAt { get; init; }
 
-    /// <summary>Whether the newest interview of its ranking has other wording, keys, or points.</summary>
+    /// <summary>Whether the wording, keys, or points differ from those of its ranking's newest interview.</summary>
     public bool HasEarlierWording { get; init; }
 
     /// <inheritdoc/>

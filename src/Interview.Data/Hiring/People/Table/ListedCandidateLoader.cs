@@ -5,7 +5,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Hiring.People.Table;
 
 /// <summary>Puts each person's stages together.</summary>
-internal sealed class ListedCandidateLoader(TeamContext work, StageReader reader, CancellationToken cancel)
+internal sealed class ListedCandidateLoader(TeamContext context, StageReader reader, CancellationToken cancel)
 {
     /// <summary>Groups stages by person. A test that the member grades blind stays by itself.</summary>
     /// <param name="firstRecords">From <see cref="CandidateIdentity.MapToFirstRecords"/>.</param>
@@ -25,7 +25,7 @@ internal sealed class ListedCandidateLoader(TeamContext work, StageReader reader
         List<HiringStage> ranked, Dictionary<Guid, Guid> firstRecords)
     {
         var people = ranked.Select(stage => firstRecords.GetValueOrDefault(stage.Record, stage.Record)).ToHashSet();
-        var interviewed = await work.QueryInterviews().Select(row => row.CandidateId).ToListAsync(cancel);
+        var interviewed = await context.QueryInterviews().Select(row => row.CandidateId).ToListAsync(cancel);
         var records = firstRecords.Keys.Union(interviewed)
             .Where(record => people.Contains(firstRecords.GetValueOrDefault(record, record)))
             .ToList();
@@ -41,19 +41,19 @@ internal sealed class ListedCandidateLoader(TeamContext work, StageReader reader
     /// <summary>Loads the other stages and the invitations of the people on one page.</summary>
     public async Task<List<ListedCandidate>> Load(List<ListedCandidate> page)
     {
-        var ids = await CandidateIdentity.ListRecords(work, page.ConvertAll(row => row.Main.Record));
-        var records = work.Db.Candidates.Where(row => ids.Contains(row.Id));
+        var ids = await CandidateIdentity.ListRecords(context, page.ConvertAll(row => row.Main.Record));
+        var records = context.Db.Candidates.Where(row => ids.Contains(row.Id));
         var stages = TestStage.LeaveToInterviews(
             [.. page.Select(row => row.Main).UnionBy(await reader.ListForRecords(ids), stage => stage.Id)]);
-        var people = GroupByPerson(stages, await CandidateIdentity.MapToFirstRecords(work, records));
+        var people = GroupByPerson(stages, await CandidateIdentity.MapToFirstRecords(context, records));
         var listed = page.ConvertAll(row =>
             row with { Stages = people.Single(person => person.Any(stage => stage.Id == row.Main.Id)) });
-        if (!work.Role.Allows(TeamRight.Curate))
+        if (!context.Role.Allows(TeamRight.Curate))
         {
             return listed;
         }
 
-        var invitations = await InvitationRecord.Query(work.Db, records, work.Now)
+        var invitations = await InvitationRecord.Query(context.Db, records, context.Now)
             .ToDictionaryAsync(invitation => invitation.Row.Id, cancel);
         return await MarkDuplicates(listed.ConvertAll(person => AddInvitations(person, invitations)));
     }
@@ -66,7 +66,7 @@ internal sealed class ListedCandidateLoader(TeamContext work, StageReader reader
             return people;
         }
 
-        var records = await CandidateAddresses.Query(work.QueryTeamCandidates(), emails).ToListAsync(cancel);
+        var records = await CandidateAddresses.Query(context.QueryTeamCandidates(), emails).ToListAsync(cancel);
         return people.ConvertAll(person => person with
         {
             MayBeDuplicate = person.HasUnprovenEmail && records.Exists(record =>
@@ -81,7 +81,7 @@ internal sealed class ListedCandidateLoader(TeamContext work, StageReader reader
         var records = Find(person.Stages).ToList();
         return person with
         {
-            Invitations = [.. Find(open).Select(invitation => invitation.ToCandidate(work.Now))],
+            Invitations = [.. Find(open).Select(invitation => invitation.ToCandidate(context.Now))],
             HasSharedEmail = records.Count > 0 && records.TrueForAll(record => record.Row.HasSharedEmail),
             HasUnprovenEmail = records.Count > 0 && records.TrueForAll(record => record.Row.HasUnprovenEmail),
         };

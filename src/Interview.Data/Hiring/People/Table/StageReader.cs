@@ -9,7 +9,7 @@ namespace Interview.Data.Hiring.People.Table;
 
 /// <summary>Loads the stages that one member may see, during one request.</summary>
 internal sealed class StageReader(
-    TeamContext work,
+    TeamContext context,
     List<AssessmentRow> tests,
     AssessmentReports reports,
     WrittenAnswers written,
@@ -18,14 +18,15 @@ internal sealed class StageReader(
     private readonly Dictionary<Guid, Scoreboard> _boards = [];
 
     private readonly Dictionary<Guid, StageSource> _tests = tests.ToDictionary(test => test.Id, test =>
-        new StageSource(test.Id, test.Terms.Title, test.Terms.OpensAt) { IsClosed = test.Terms.ClosesAt <= work.Now });
+        new StageSource(
+            test.Id, test.Terms.Title, test.Terms.OpensAt) { IsClosed = test.Terms.ClosesAt <= context.Now });
 
     public IEnumerable<Guid> TestIds => _tests.Keys;
 
     public async Task<List<StageSource>> ListSources()
     {
-        var interviews = work.QueryInterviews().Where(row => row.CanceledAt == null);
-        var sets = await work.QuerySets().Where(set => interviews.Any(row => row.SetId == set.Id))
+        var interviews = context.QueryInterviews().Where(row => row.CanceledAt == null);
+        var sets = await context.QuerySets().Where(set => interviews.Any(row => row.SetId == set.Id))
             .OrderByDescending(set => set.Id)
             .Select(set => new StageSource(set.Id, set.Title, null))
             .ToListAsync(cancel);
@@ -36,7 +37,7 @@ internal sealed class StageReader(
     {
         if (!_boards.TryGetValue(test, out var board))
         {
-            board = await reports.LoadScoreboard(work, tests.Single(row => row.Id == test), cancel);
+            board = await reports.LoadScoreboard(context, tests.Single(row => row.Id == test), cancel);
             _boards.Add(test, board);
         }
 
@@ -45,7 +46,8 @@ internal sealed class StageReader(
 
     /// <summary>Lists a test's results, best first, and then its other invitations.</summary>
     public async Task<List<HiringStage>> ListForTest(Guid test) =>
-        [.. await ListResults(test), .. await ListInvited(work.Db.Candidates.Where(row => row.AssessmentId == test))];
+        [.. await ListResults(test), .. await ListInvited(
+            context.Db.Candidates.Where(row => row.AssessmentId == test))];
 
     /// <summary>Lists the stages of everyone but colleagues and those who withdrew.</summary>
     public async Task<List<HiringStage>> ListForTeam()
@@ -56,7 +58,7 @@ internal sealed class StageReader(
             stages.AddRange(await ListResults(test.Id));
         }
 
-        stages.AddRange(await ListInvited(work.QueryTeamCandidates().Where(row => !row.IsColleague)));
+        stages.AddRange(await ListInvited(context.QueryTeamCandidates().Where(row => !row.IsColleague)));
         stages.AddRange(await ListInterviews(new()));
         stages.RemoveAll(stage => stage.HasWithdrawn);
         return stages;
@@ -64,7 +66,7 @@ internal sealed class StageReader(
 
     public async Task<List<HiringStage>> ListForRecords(List<Guid> records)
     {
-        var rows = work.Db.Candidates.Where(row => records.Contains(row.Id));
+        var rows = context.Db.Candidates.Where(row => records.Contains(row.Id));
         var started = await rows.Where(row => row.SessionId != null && !row.IsColleague)
             .Select(row => new { Test = row.AssessmentId, Session = row.SessionId!.Value })
             .ToListAsync(cancel);
@@ -90,17 +92,17 @@ internal sealed class StageReader(
 
     private async Task<IEnumerable<InvitedStage>> ListInvited(IQueryable<CandidateRow> rows)
     {
-        if (!work.Role.Allows(TeamRight.Curate))
+        if (!context.Role.Allows(TeamRight.Curate))
         {
             return [];
         }
 
         // The flag is set a moment after an attempt ends, so the session has the last word.
-        var ended = work.Db.Sessions.Where(session => session.FinishedAt != null || session.Deadline <= work.Now);
+        var ended = context.Db.Sessions.Where(session => session.FinishedAt != null || session.Deadline <= context.Now);
         var invited = rows
             .Where(row => row.IsColleague || (!row.IsFinished && !ended.Any(session => session.Id == row.SessionId)));
         var found = await (
-            from invitation in InvitationRecord.Query(work.Db, invited, work.Now)
+            from invitation in InvitationRecord.Query(context.Db, invited, context.Now)
             let row = invitation.Row
             select new { row.Id, row.AssessmentId, row.Number, row.Name, row.Email, row.IsColleague, invitation.Status }
         ).ToListAsync(cancel);
@@ -116,12 +118,12 @@ internal sealed class StageReader(
 
     public async Task<IEnumerable<InterviewStage>> ListInterviews(LiveInterviewFilter filter)
     {
-        var rows = filter.Apply(work).Where(row => row.CanceledAt == null);
+        var rows = filter.Apply(context).Where(row => row.CanceledAt == null);
         var interviewed = rows.Select(row => row.CandidateId);
-        var candidates = work.Db.Candidates.Where(candidate => interviewed.Contains(candidate.Id));
-        var ungraded = await written.ListBlindCandidates(work, candidates, cancel);
-        var unscored = await LiveInterviewPanels.ListUnscoredCandidates(work, cancel);
-        var interviews = await new LiveInterviewReader(work, ungraded, unscored).Load(rows, cancel);
+        var candidates = context.Db.Candidates.Where(candidate => interviewed.Contains(candidate.Id));
+        var ungraded = await written.ListBlindCandidates(context, candidates, cancel);
+        var unscored = await LiveInterviewPanels.ListUnscoredCandidates(context, cancel);
+        var interviews = await new LiveInterviewReader(context, ungraded, unscored).Load(rows, cancel);
 
         // That someone got an interview would tell a blind grader what the others think of the test.
         return interviews.Where(interview => interview.IsOnPanel || !ungraded.Contains(interview.Candidate.Id))

@@ -22,19 +22,19 @@ public sealed class AppliedUpdate
     /// <summary>Whether later candidates are ranked separately.</summary>
     public bool IsSeparate => _tests.Exists(test => test.Successor is not null);
 
-    internal async Task<TeamOutcome> Undo(TeamContext work)
+    internal async Task<TeamOutcome> Undo(TeamContext context)
     {
-        if (work.TeamId != _teamId)
+        if (context.TeamId != _teamId)
         {
             return TeamOutcome.NotFound;
         }
 
-        await work.Lock();
+        await context.Lock();
         foreach (var test in _tests)
         {
             var id = test.Successor ?? test.Before.Id;
-            var activity = await TestActivity.LockAndLoad(work.Db, id);
-            if (activity != test.Activity || !await work.QueryAssessment(id).AnyAsync())
+            var activity = await TestActivity.LockAndLoad(context.Db, id);
+            if (activity != test.Activity || !await context.QueryAssessment(id).AnyAsync())
             {
                 return TeamOutcome.UpdateInUse;
             }
@@ -42,33 +42,33 @@ public sealed class AppliedUpdate
 
         foreach (var test in _tests)
         {
-            await Restore(work, test);
-            await work.WriteAuditEntry(TeamAction.UndidTestUpdate, test.Before.Id);
+            await Restore(context, test);
+            await context.WriteAuditEntry(TeamAction.UndidTestUpdate, test.Before.Id);
         }
 
         return TeamOutcome.Succeeded;
     }
 
-    private async Task Restore(TeamContext work, UpdatedTest test)
+    private async Task Restore(TeamContext context, UpdatedTest test)
     {
         if (test.Successor is { } successor)
         {
-            await TestSplit.Undo(work, test.Before, successor);
+            await TestSplit.Undo(context, test.Before, successor);
             return;
         }
 
         var id = test.Before.Id;
-        await SetUpdateWriter.SaveTest(work, test.Before);
-        await work.Db.Corrections.Where(row => row.AssessmentId == id).ExecuteDeleteAsync();
-        work.Db.Corrections.AddRange(test.Corrections);
+        await SetUpdateWriter.SaveTest(context, test.Before);
+        await context.Db.Corrections.Where(row => row.AssessmentId == id).ExecuteDeleteAsync();
+        context.Db.Corrections.AddRange(test.Corrections);
         if (test.Estimates is not null)
         {
-            await work.Db.Estimates.Where(row => row.AssessmentId == id).ExecuteDeleteAsync();
-            work.Db.Estimates.AddRange(test.Estimates);
+            await context.Db.Estimates.Where(row => row.AssessmentId == id).ExecuteDeleteAsync();
+            context.Db.Estimates.AddRange(test.Estimates);
         }
 
-        await ReopenedDecisions.Restore(work, id, _decisionId, "The test's update was undone.");
-        await FinalResultPublisher.FlagAssessment(work, id);
+        await ReopenedDecisions.Restore(context, id, _decisionId, "The test's update was undone.");
+        await FinalResultPublisher.FlagAssessment(context, id);
     }
 }
 

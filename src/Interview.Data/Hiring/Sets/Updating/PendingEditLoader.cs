@@ -12,23 +12,23 @@ namespace Interview.Data.Hiring.Sets.Updating;
 public sealed class PendingEditLoader(QuestionSets sets, QuestionSnapshots snapshots, QuestionRevisions revisions)
 {
     /// <summary>Returns null if the set has no open test.</summary>
-    internal async Task<PendingEdits?> Load(TeamContext work, Guid set, CancellationToken cancel)
+    internal async Task<PendingEdits?> Load(TeamContext context, Guid set, CancellationToken cancel)
     {
-        var open = await work.QueryOpenTests(set).ToListAsync(cancel);
-        var row = await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync(cancel);
-        if (open.Count == 0 || row is null || await sets.BuildSnapshot(work, set, cancel) is not { } draft)
+        var open = await context.QueryOpenTests(set).ToListAsync(cancel);
+        var row = await QuestionSets.QuerySet(context, set).SingleOrDefaultAsync(cancel);
+        if (open.Count == 0 || row is null || await sets.BuildSnapshot(context, set, cancel) is not { } draft)
         {
             return null;
         }
 
         var tests = open.Where(test => test.GetCurrentVersion() == open[0].GetCurrentVersion()).Reverse().ToList();
-        var rows = new RowComparison(await TeamQueries.LoadSet(work.Db, open[0], cancel), draft.Set);
-        var questions = await CompareQuestions(work, rows, draft, cancel);
-        await RemoveCorrected(work, tests, questions, cancel);
+        var rows = new RowComparison(await TeamQueries.LoadSet(context.Db, open[0], cancel), draft.Set);
+        var questions = await CompareQuestions(context, rows, draft, cancel);
+        await RemoveCorrected(context, tests, questions, cancel);
         List<SetEdit> edits =
         [
             .. questions.Select(question => question.Summary).Where(edit => edit.Effect != EditEffect.None),
-            .. await ListUnavailable(work, rows, cancel),
+            .. await ListUnavailable(context, rows, cancel),
             .. rows.ListEdits(),
         ];
         var minutes = draft.Set.Definition.Minutes;
@@ -43,10 +43,10 @@ public sealed class PendingEditLoader(QuestionSets sets, QuestionSnapshots snaps
 
     /// <summary>A new key isn't pending if a correction already scores every test by it.</summary>
     private static async Task RemoveCorrected(
-        TeamContext work, List<AssessmentRow> tests, List<QuestionEdit> questions, CancellationToken cancel)
+        TeamContext context, List<AssessmentRow> tests, List<QuestionEdit> questions, CancellationToken cancel)
     {
         var ids = tests.ConvertAll(test => test.Id);
-        var corrected = await work.Db.Corrections.Where(row => ids.Contains(row.AssessmentId))
+        var corrected = await context.Db.Corrections.Where(row => ids.Contains(row.AssessmentId))
             .Select(row => row.CorrectedHash)
             .ToListAsync(cancel);
         questions.RemoveAll(edit => edit.Summary is { Effect: EditEffect.Rescored, IsReworded: false }
@@ -62,11 +62,13 @@ public sealed class PendingEditLoader(QuestionSets sets, QuestionSnapshots snaps
         }
 
         return rows.FindKept(item.Question)
-            ?? rows.Kept.Find(pair => pair.Before.Part is DrawnPart draw && draw.Matches(item)).After?.Part;
+            ?? rows.Kept.Where(pair => pair.Before.Part is DrawnPart draw && draw.Matches(item))
+                .Select(pair => pair.After.Part)
+                .FirstOrDefault();
     }
 
     private async Task<List<QuestionEdit>> CompareQuestions(
-        TeamContext work, RowComparison rows, SnapshotBuilder draft, CancellationToken cancel)
+        TeamContext context, RowComparison rows, SnapshotBuilder draft, CancellationToken cancel)
     {
         var current = draft.Questions.ToDictionary(question => question.Id, StringComparer.Ordinal);
         var edits = new List<QuestionEdit>();
@@ -81,14 +83,14 @@ public sealed class PendingEditLoader(QuestionSets sets, QuestionSnapshots snaps
 
             if (FindPart(rows, item) is { } part)
             {
-                var before = await snapshots.Load(work.Db, item.Question, item.ContentHash, cancel);
+                var before = await snapshots.Load(context.Db, item.Question, item.ContentHash, cancel);
                 edits.Add(new QuestionEdit(before, after, part));
             }
         }
 
         if (edits.Count > 0)
         {
-            var revise = await revisions.Load(work.Db, edits.Select(edit => edit.Before), cancel);
+            var revise = await revisions.Load(context.Db, edits.Select(edit => edit.Before), cancel);
             edits.ForEach(edit => edit.CompareNotes(revise(edit.Before)));
         }
 
@@ -96,7 +98,7 @@ public sealed class PendingEditLoader(QuestionSets sets, QuestionSnapshots snaps
     }
 
     /// <summary>Lists the team's questions that the test asks, but that the draft can't use.</summary>
-    private async Task<List<SetEdit>> ListUnavailable(TeamContext work, RowComparison rows, CancellationToken cancel)
+    private async Task<List<SetEdit>> ListUnavailable(TeamContext context, RowComparison rows, CancellationToken cancel)
     {
         var usable = rows.Draft.Items.Select(item => item.Question).ToHashSet(StringComparer.Ordinal);
         var edits = new List<SetEdit>();
@@ -110,7 +112,7 @@ public sealed class PendingEditLoader(QuestionSets sets, QuestionSnapshots snaps
 
             var part = FindPart(rows, item);
             var edit = new SetEdit(EditEffect.Comparable, Title: null, "Not ready") { Part = part, QuestionId = id };
-            var inProgress = TeamQuestionStore.QueryRows(work)
+            var inProgress = TeamQuestionStore.QueryRows(context)
                 .Where(row => row.Id == key && row.State != TeamQuestionState.Retired)
                 .Where(row => row.State != TeamQuestionState.Published || row.IncompleteSource != null);
             if (part is FixedPart)
@@ -119,7 +121,7 @@ public sealed class PendingEditLoader(QuestionSets sets, QuestionSnapshots snaps
             }
             else if (part is DrawnPart && !await inProgress.AnyAsync(cancel))
             {
-                var question = await snapshots.Load(work.Db, item.Question, item.ContentHash, cancel);
+                var question = await snapshots.Load(context.Db, item.Question, item.ContentHash, cancel);
                 edits.Add(edit with { Effect = EditEffect.Separate, Title = question.Title, Note = "No longer drawn" });
             }
         }

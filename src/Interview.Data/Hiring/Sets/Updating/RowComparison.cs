@@ -40,7 +40,9 @@ internal sealed class RowComparison
 
     /// <summary>Returns the draft's row for one of the test's fixed questions, or null.</summary>
     public FixedPart? FindKept(string question) =>
-        Kept.Find(pair => pair.Before.Part.IsQuestion(question)).After?.Part as FixedPart;
+        Kept.Where(pair => pair.Before.Part.IsQuestion(question))
+            .Select(pair => pair.After.Part as FixedPart)
+            .FirstOrDefault();
 
     public IEnumerable<SetEdit> ListEdits()
     {

@@ -16,9 +16,9 @@ public sealed class SetDiscards(
     /// <param name="basis">The <see cref="PendingUpdate.Basis"/> that the member saw.</param>
     public Task<TeamResult<DiscardedEdits>> Discard(
         Guid user, Guid teamId, Guid set, string basis, CancellationToken cancel = default) =>
-        authorizer.Write<TeamResult<DiscardedEdits>>(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write<TeamResult<DiscardedEdits>>(user, teamId, TeamRight.Curate, async context =>
         {
-            var found = await LockAndLoad(work, set, basis);
+            var found = await LockAndLoad(context, set, basis);
             if (found.Value is not { } pending)
             {
                 return found.Outcome;
@@ -26,7 +26,7 @@ public sealed class SetDiscards(
 
             // Questions whose edits weren't listed, such as a new explanation, keep them.
             var listed = pending.Edits.Select(edit => edit.QuestionId).OfType<string>();
-            return await Restore(work, pending, listed);
+            return await Restore(context, pending, listed);
         }, cancel);
 
     /// <summary>Moves the pending edits to a new set, which gets its own copies of the edited questions.</summary>
@@ -35,44 +35,44 @@ public sealed class SetDiscards(
     {
         // Parsing the copies is too slow for the transaction.
         var seen = await authorizer.Read(
-            user, teamId, TeamRight.Curate, work => loader.Load(work, set, cancel), cancel);
+            user, teamId, TeamRight.Curate, context => loader.Load(context, set, cancel), cancel);
         if (seen is null || seen.Basis != basis)
         {
             return seen is null ? TeamOutcome.NotFound : TeamOutcome.EditConflict;
         }
 
         var copies = CopyEditedQuestions(seen);
-        return await authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Curate, async work =>
+        return await authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Curate, async context =>
         {
-            var found = await LockAndLoad(work, set, basis);
-            var outcome = found.Succeeded ? await questionStore.Save(work, copies.Values) : found.Outcome;
+            var found = await LockAndLoad(context, set, basis);
+            var outcome = found.Succeeded ? await questionStore.Save(context, copies.Values) : found.Outcome;
             if (outcome != TeamOutcome.Succeeded)
             {
                 return outcome;
             }
 
             var row = found.Value!.Set;
-            await Restore(work, found.Value, copies.Keys);
+            await Restore(context, found.Value, copies.Keys);
             var draft = copies.Aggregate(
                 row.Draft, (json, copy) => json.Replace(copy.Key, copy.Value.Id, StringComparison.Ordinal));
             var title = QuestionSets.IsValidTitle($"{row.Title} (copy)") ? $"{row.Title} (copy)" : row.Title;
-            return await QuestionSets.Add(work, title, JsonSerializer.Deserialize<SetDefinition>(draft)!);
+            return await QuestionSets.Add(context, title, JsonSerializer.Deserialize<SetDefinition>(draft)!);
         }, cancel);
     }
 
     /// <summary>Brings discarded edits back, unless the set or one of those questions was edited since.</summary>
     public Task<TeamOutcome> Undo(
         Guid user, Guid teamId, DiscardedEdits discarded, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
-            await work.Lock();
-            if (await QuestionSets.QuerySet(work, discarded.Set.Id).SingleOrDefaultAsync() is not { } set)
+            await context.Lock();
+            if (await QuestionSets.QuerySet(context, discarded.Set.Id).SingleOrDefaultAsync() is not { } set)
             {
                 return TeamOutcome.NotFound;
             }
 
             var hashes = discarded.Questions.ConvertAll(question => question.RestoredHash);
-            var unchanged = await TeamQuestionStore.QueryRows(work).CountAsync(row =>
+            var unchanged = await TeamQuestionStore.QueryRows(context).CountAsync(row =>
                 hashes.Contains(row.ContentHash) && row.IncompleteSource == null
                     && row.State == TeamQuestionState.Published);
             if (unchanged < hashes.Count || !SetMerge.AreEqual(QuestionSets.ParseDraft(set), discarded.Restored))
@@ -82,27 +82,28 @@ public sealed class SetDiscards(
 
             foreach (var (edited, _) in discarded.Questions)
             {
-                await SaveQuestion(work, edited, "Brought back a discarded edit.");
+                await SaveQuestion(context, edited, "Brought back a discarded edit.");
             }
 
-            return await QuestionSets.Update(work, set.Id, set.Title, QuestionSets.ParseDraft(discarded.Set));
+            return await QuestionSets.Update(context, set.Id, set.Title, QuestionSets.ParseDraft(discarded.Set));
         }, cancel);
 
-    private static async Task<DiscardedEdits> Restore(TeamContext work, PendingEdits pending, IEnumerable<string> ids)
+    private static async Task<DiscardedEdits> Restore(
+        TeamContext context, PendingEdits pending, IEnumerable<string> ids)
     {
         var live = pending.Rows.Live;
         var discarded = new DiscardedEdits(pending.Set, live.Definition, []);
         foreach (var item in live.Items.IntersectBy(ids, item => item.Question, StringComparer.Ordinal))
         {
             var key = OwnQuestions.ParseKey(item.Question);
-            var edited = await TeamQuestionStore.QueryRows(work).SingleOrDefaultAsync(row => row.Id == key);
+            var edited = await TeamQuestionStore.QueryRows(context).SingleOrDefaultAsync(row => row.Id == key);
             if (edited is null || edited.State == TeamQuestionState.Retired)
             {
                 continue;
             }
 
             // The test already has this text, so it needs no second approval.
-            var snapshot = await work.Db.Contents.SingleAsync(row => row.Hash == item.ContentHash);
+            var snapshot = await context.Db.Contents.SingleAsync(row => row.Hash == item.ContentHash);
             var source = snapshot.RevisedSource ?? snapshot.Source;
             var restored = edited with
             {
@@ -111,20 +112,20 @@ public sealed class SetDiscards(
                 IncompleteSource = null,
                 State = TeamQuestionState.Published,
             };
-            await SaveQuestion(work, restored, "Discarded an edit.");
+            await SaveQuestion(context, restored, "Discarded an edit.");
             discarded.Questions.Add((edited, restored.ContentHash));
         }
 
-        await QuestionSets.Update(work, pending.Set.Id, pending.Set.Title, live.Definition);
+        await QuestionSets.Update(context, pending.Set.Id, pending.Set.Title, live.Definition);
         return discarded;
     }
 
-    private static async Task SaveQuestion(TeamContext work, OwnQuestionRow row, string comment)
+    private static async Task SaveQuestion(TeamContext context, OwnQuestionRow row, string comment)
     {
-        await TeamQuestionEvents.KeepTexts(work, [row.Id]);
-        work.Db.Entry(row with { ChangedAt = work.Now }).State = EntityState.Modified;
-        TeamQuestionEvents.AddUnsaved(work, row.Id, row.ContentHash, TeamQuestionStep.Written, comment);
-        await work.Db.SaveChangesAsync();
+        await TeamQuestionEvents.KeepTexts(context, [row.Id]);
+        context.Db.Entry(row with { ChangedAt = context.Now }).State = EntityState.Modified;
+        TeamQuestionEvents.AddUnsaved(context, row.Id, row.ContentHash, ReviewStep.Written, comment);
+        await context.Db.SaveChangesAsync();
     }
 
     /// <summary>Copies the edited fixed questions, by original ID. Both sets share the pools of their draws.</summary>
@@ -146,10 +147,10 @@ public sealed class SetDiscards(
         return copies;
     }
 
-    private async Task<TeamResult<PendingEdits>> LockAndLoad(TeamContext work, Guid set, string basis)
+    private async Task<TeamResult<PendingEdits>> LockAndLoad(TeamContext context, Guid set, string basis)
     {
-        await work.Lock();
-        if (await loader.Load(work, set, CancellationToken.None) is not { } pending)
+        await context.Lock();
+        if (await loader.Load(context, set, CancellationToken.None) is not { } pending)
         {
             return TeamOutcome.NotFound;
         }

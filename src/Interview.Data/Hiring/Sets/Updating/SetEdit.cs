@@ -5,7 +5,7 @@ namespace Interview.Data.Hiring.Sets.Updating;
 
 /// <summary>A difference between a set and what its invited candidates would get.</summary>
 /// <param name="Title">What was edited, or null to use the row's label.</param>
-/// <param name="Note">What happened, in a few words. It's empty if <see cref="Texts"/> says it all.</param>
+/// <param name="Note">What happened, in a few words. It's empty if <see cref="Texts"/> shows the change.</param>
 public sealed record SetEdit(EditEffect Effect, string? Title, string Note)
 {
     /// <summary>The edited row, if any.</summary>

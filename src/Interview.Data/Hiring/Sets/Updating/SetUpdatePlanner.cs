@@ -13,33 +13,33 @@ public sealed class SetUpdatePlanner(PendingEditLoader loader, GradedAttempts at
     /// <summary>Plans the update of a set's open tests, or returns null if it has none.</summary>
     /// <param name="request">The member's choices. The plan's own request has the current basis.</param>
     internal async Task<SetUpdatePlan?> Plan(
-        TeamContext work, Guid set, SetUpdateRequest request, CancellationToken cancel)
+        TeamContext context, Guid set, SetUpdateRequest request, CancellationToken cancel)
     {
-        if (await loader.Load(work, set, cancel) is not { } pending)
+        if (await loader.Load(context, set, cancel) is not { } pending)
         {
             return null;
         }
 
         var plan = new SetUpdatePlan(
-            pending, request with { Basis = pending.Basis }, [], Guid.CreateVersion7(work.Now));
+            pending, request with { Basis = pending.Basis }, [], Guid.CreateVersion7(context.Now));
         foreach (var test in pending.Tests)
         {
-            plan.Tests.Add(await PlanTest(work, plan, test, cancel));
+            plan.Tests.Add(await PlanTest(context, plan, test, cancel));
         }
 
         return plan;
     }
 
     /// <summary>Plans the update that's waiting for approval, or returns null.</summary>
-    internal async Task<SetUpdatePlan?> PlanRequested(TeamContext work, Guid set, CancellationToken cancel)
+    internal async Task<SetUpdatePlan?> PlanRequested(TeamContext context, Guid set, CancellationToken cancel)
     {
-        var row = await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync(cancel);
+        var row = await QuestionSets.QuerySet(context, set).SingleOrDefaultAsync(cancel);
         var request = row is null ? null : SetUpdateRequest.Find(row);
-        return request is null ? null : await Plan(work, set, request, cancel);
+        return request is null ? null : await Plan(context, set, request, cancel);
     }
 
     /// <summary>Applies a plan in a transaction that has locked the team. A refusal changes nothing.</summary>
-    internal async Task<TeamResult<AppliedUpdate>> Commit(TeamContext work, SetUpdatePlan plan)
+    internal async Task<TeamResult<AppliedUpdate>> Commit(TeamContext context, SetUpdatePlan plan)
     {
         if (plan.HasOutdatedChoice)
         {
@@ -48,13 +48,13 @@ public sealed class SetUpdatePlanner(PendingEditLoader loader, GradedAttempts at
 
         foreach (var test in plan.Tests)
         {
-            if (!await LockAndVerify(work, test))
+            if (!await LockAndVerify(context, test))
             {
                 return TeamOutcome.EditConflict;
             }
         }
 
-        var pending = await loader.Load(work, plan.Pending.Set.Id, CancellationToken.None);
+        var pending = await loader.Load(context, plan.Pending.Set.Id, CancellationToken.None);
         if (pending?.Basis != plan.Request.Basis || !pending.Tests.SequenceEqual(plan.Pending.Tests))
         {
             return TeamOutcome.EditConflict;
@@ -70,12 +70,12 @@ public sealed class SetUpdatePlanner(PendingEditLoader loader, GradedAttempts at
             return TeamOutcome.InvalidTerms;
         }
 
-        return await SetUpdateWriter.Write(work, plan with { Pending = pending });
+        return await SetUpdateWriter.Write(context, plan with { Pending = pending });
     }
 
-    private static async Task<bool> LockAndVerify(TeamContext work, TestUpdatePlan plan)
+    private static async Task<bool> LockAndVerify(TeamContext context, TestUpdatePlan plan)
     {
-        var activity = await TestActivity.LockAndLoad(work.Db, plan.Test.Id);
+        var activity = await TestActivity.LockAndLoad(context.Db, plan.Test.Id);
         var hasFirstAttempt = plan.Activity.Attempts == 0 && activity.Attempts > 0;
         if (hasFirstAttempt || activity.AuditEntries != plan.Activity.AuditEntries)
         {
@@ -83,15 +83,15 @@ public sealed class SetUpdatePlanner(PendingEditLoader loader, GradedAttempts at
         }
 
         return plan.ScoreVersion is null
-            || plan.ScoreVersion == await ScoreVersion.Load(work, plan.Test.Id, CancellationToken.None);
+            || plan.ScoreVersion == await ScoreVersion.Load(context, plan.Test.Id, CancellationToken.None);
     }
 
     private async Task<TestUpdatePlan> PlanTest(
-        TeamContext work, SetUpdatePlan update, AssessmentRow test, CancellationToken cancel)
+        TeamContext context, SetUpdatePlan update, AssessmentRow test, CancellationToken cancel)
     {
-        var activity = await TestActivity.Load(work.Db, test.Id, cancel);
-        var finished = GradedAttempts.QueryFinishedIds(work.Db, test.Id, work.Now);
-        var stored = await attempts.LoadStored(work.Db, test, finished, only: _ => false, cancel);
+        var activity = await TestActivity.Load(context.Db, test.Id, cancel);
+        var finished = GradedAttempts.QueryFinishedIds(context.Db, test.Id, context.Now);
+        var stored = await attempts.LoadStored(context.Db, test, finished, only: _ => false, cancel);
         if (activity.Attempts == 0)
         {
             return new TestUpdatePlan(stored, activity, EditEffect.Comparable);
@@ -110,9 +110,9 @@ public sealed class SetUpdatePlanner(PendingEditLoader loader, GradedAttempts at
         }
 
         // An attempt that finishes between these reads is in both, so none is missed.
-        var version = await ScoreVersion.Load(work, test.Id, cancel);
-        var running = await GradedAttempts.CountRunning(work.Db, test.Id, work.Now, cancel);
-        var cohort = await cohorts.Load(work, test, cancel);
+        var version = await ScoreVersion.Load(context, test.Id, cancel);
+        var running = await GradedAttempts.CountRunning(context.Db, test.Id, context.Now, cancel);
+        var cohort = await cohorts.Load(context, test, cancel);
         var edited = update.Pending.Questions.Select(edit => stored.Map.GetOriginalHash(edit.Before.ContentHash));
         var asked = new AskedTexts(test.Id, cohort.DrawVariants(edited), running);
         var reaches = keys.ConvertAll(key => key.Decide(asked, update.Request.Choices));
@@ -122,18 +122,18 @@ public sealed class SetUpdatePlanner(PendingEditLoader loader, GradedAttempts at
             ScoreVersion = version,
             EarlierTexts = [.. reaches.SelectMany(reach => reach.EarlierTexts)],
         };
-        return await PlanRescoring(work, update, plan, reaches, cohort, cancel);
+        return await PlanRescoring(context, update, plan, reaches, cohort, cancel);
     }
 
     private async Task<TestUpdatePlan> PlanRescoring(
-        TeamContext work,
+        TeamContext context,
         SetUpdatePlan update,
         TestUpdatePlan plan,
         List<KeyReach> keys,
         Cohort cohort,
         CancellationToken cancel)
     {
-        var removed = await LoadRemoved(work, plan.Before, update.Pending.Rows, cancel);
+        var removed = await LoadRemoved(context, plan.Before, update.Pending.Rows, cancel);
         var after = ComparableUpdate.Apply(plan.Before, update.Pending, keys, removed, update.DecisionId);
 
         // With both another wording and another key, it's another question. But a re-scoring needs one ranking.
@@ -154,14 +154,14 @@ public sealed class SetUpdatePlanner(PendingEditLoader loader, GradedAttempts at
     }
 
     private async Task<List<Question>> LoadRemoved(
-        TeamContext work, StoredAttempts stored, RowComparison rows, CancellationToken cancel)
+        TeamContext context, StoredAttempts stored, RowComparison rows, CancellationToken cancel)
     {
         var originals = stored.Set.ListRows();
         var questions = new List<Question>();
         foreach (var part in rows.Removed.Select(row => originals[stored.Map.GetOriginalRow(row.Index)].Part))
         {
             var original = stored.Set.Items.First(item => part.IsQuestion(item.Question));
-            questions.Add(await attempts.LoadQuestion(work.Db, original, cancel));
+            questions.Add(await attempts.LoadQuestion(context.Db, original, cancel));
         }
 
         return questions;

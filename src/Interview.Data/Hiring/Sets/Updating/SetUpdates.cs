@@ -14,35 +14,35 @@ public sealed class SetUpdates(TeamAuthorizer authorizer, PendingEditLoader load
     /// <summary>Lists the edits that the set's open test doesn't have, or returns null if there's no test.</summary>
     public Task<PendingUpdate?> FindPending(
         Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
-        authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read(user, teamId, TeamRight.Read, async context =>
         {
-            var pending = await loader.Load(work, set, cancel);
-            return pending is null ? null : await Summarize(work, pending, cancel);
+            var pending = await loader.Load(context, set, cancel);
+            return pending is null ? null : await Summarize(context, pending, cancel);
         }, cancel);
 
     /// <summary>Says whom an update would affect, and how. Returns null if the set has no open test.</summary>
     /// <param name="update">The member's choices so far. Its basis may be outdated.</param>
     public Task<SetUpdatePreview?> Preview(
         Guid user, Guid teamId, Guid set, SetUpdateRequest update, CancellationToken cancel = default) =>
-        authorizer.Read(user, teamId, TeamRight.Review, async work =>
+        authorizer.Read(user, teamId, TeamRight.Review, async context =>
         {
-            if (await planner.Plan(work, set, update, cancel) is not { } plan)
+            if (await planner.Plan(context, set, update, cancel) is not { } plan)
             {
                 return null;
             }
 
-            var canCurate = work.Role.Allows(TeamRight.Curate);
-            var statuses = QueryStatuses(work, plan.Pending);
+            var canCurate = context.Role.Allows(TeamRight.Curate);
+            var statuses = QueryStatuses(context, plan.Pending);
             return new SetUpdatePreview(
-                await Summarize(work, plan.Pending, cancel),
+                await Summarize(context, plan.Pending, cancel),
                 plan.Tests.Max(test => test.Effect),
                 await statuses.CountAsync(status => status == InvitationStatus.Started, cancel),
                 await statuses.CountAsync(status => status == InvitationStatus.Finished, cancel),
-                canCurate ? await ListScores(work, plan, cancel) : [],
-                await work.QueryOpenTests(set).CountAsync(cancel) - plan.Tests.Count)
+                canCurate ? await ListScores(context, plan, cancel) : [],
+                await context.QueryOpenTests(set).CountAsync(cancel) - plan.Tests.Count)
             {
                 EarlierTexts = [.. canCurate ? plan.EarlierTexts : plan.EarlierTexts.Select(HideNames)],
-                EarlierCandidates = await CountEarlierCandidates(work, plan.Pending, cancel),
+                EarlierCandidates = await CountEarlierCandidates(context, plan.Pending, cancel),
             };
         }, cancel);
 
@@ -59,21 +59,21 @@ public sealed class SetUpdates(TeamAuthorizer authorizer, PendingEditLoader load
                 return plan is null ? TeamOutcome.NotFound : TeamOutcome.EditConflict;
             }
 
-            result = await authorizer.Write(user, teamId, TeamRight.Curate, work => Commit(work, plan), cancel);
+            result = await authorizer.Write(user, teamId, TeamRight.Curate, context => Commit(context, plan), cancel);
         }
 
         return result;
 
-        Task<SetUpdatePlan?> Plan(TeamContext work) => planner.Plan(work, set, update, cancel);
+        Task<SetUpdatePlan?> Plan(TeamContext context) => planner.Plan(context, set, update, cancel);
     }
 
     /// <summary>Asks for a second member's approval, which applies the update.</summary>
     public Task<TeamOutcome> RequestApproval(
         Guid user, Guid teamId, Guid set, SetUpdateRequest update, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
-            await work.Lock();
-            var pending = await loader.Load(work, set, CancellationToken.None);
+            await context.Lock();
+            var pending = await loader.Load(context, set, CancellationToken.None);
             if (pending is null || pending.Basis != update.Basis)
             {
                 return pending is null ? TeamOutcome.NotFound : TeamOutcome.EditConflict;
@@ -87,11 +87,11 @@ public sealed class SetUpdates(TeamAuthorizer authorizer, PendingEditLoader load
             // If only questions changed, the author is whoever asks, rather than whoever last edited the rows.
             if (SetMerge.AreEqual(pending.Rows.Live.Definition, pending.Rows.Draft.Definition))
             {
-                await QuestionSets.QuerySet(work, set)
+                await QuestionSets.QuerySet(context, set)
                     .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ChangedBy, user));
             }
 
-            await SetReviews.RequestApproval(work, set, update);
+            await SetReviews.RequestApproval(context, set, update);
             return TeamOutcome.Succeeded;
         }, cancel);
 
@@ -103,39 +103,40 @@ public sealed class SetUpdates(TeamAuthorizer authorizer, PendingEditLoader load
     private static EarlierText HideNames(EarlierText text) =>
         text with { Changes = [.. text.Changes.Select(change => change with { Name = "A candidate" })] };
 
-    private static Task<int> CountEarlierCandidates(TeamContext work, PendingEdits pending, CancellationToken cancel)
+    private static Task<int> CountEarlierCandidates(TeamContext context, PendingEdits pending, CancellationToken cancel)
     {
         var updated = pending.Tests.ConvertAll(test => test.Id);
-        var others = work.QueryAssessments().Where(row => row.SetId == pending.Set.Id && !updated.Contains(row.Id))
+        var others = context.QueryAssessments().Where(row => row.SetId == pending.Set.Id && !updated.Contains(row.Id))
             .Select(row => row.Id);
-        return work.Db.Candidates.CountAsync(row => others.Contains(row.AssessmentId) && row.SessionId != null, cancel);
+        return context.Db.Candidates.CountAsync(
+            row => others.Contains(row.AssessmentId) && row.SessionId != null, cancel);
     }
 
-    private static IQueryable<InvitationStatus> QueryStatuses(TeamContext work, PendingEdits pending)
+    private static IQueryable<InvitationStatus> QueryStatuses(TeamContext context, PendingEdits pending)
     {
         var tests = pending.Tests.ConvertAll(test => test.Id);
-        var invited = work.Db.Candidates.Where(row => tests.Contains(row.AssessmentId));
-        return InvitationRecord.Query(work.Db, invited, work.Now).Select(invitation => invitation.Status);
+        var invited = context.Db.Candidates.Where(row => tests.Contains(row.AssessmentId));
+        return InvitationRecord.Query(context.Db, invited, context.Now).Select(invitation => invitation.Status);
     }
 
     private static async Task<ImmutableArray<(Guid, CorrectionPreview)>> ListScores(
-        TeamContext work, SetUpdatePlan plan, CancellationToken cancel)
+        TeamContext context, SetUpdatePlan plan, CancellationToken cancel)
     {
         var scores = new List<(Guid, CorrectionPreview)>();
         foreach (var test in plan.Tests.Where(test => test.Scores is not null))
         {
-            scores.Add((test.Test.Id, await Corrections.HideDecisions(work, test.Scores!, cancel)));
+            scores.Add((test.Test.Id, await Corrections.HideDecisions(context, test.Scores!, cancel)));
         }
 
         return [.. scores];
     }
 
-    private async Task<PendingUpdate> Summarize(TeamContext work, PendingEdits pending, CancellationToken cancel)
+    private async Task<PendingUpdate> Summarize(TeamContext context, PendingEdits pending, CancellationToken cancel)
     {
-        var notStarted = await QueryStatuses(work, pending)
+        var notStarted = await QueryStatuses(context, pending)
             .CountAsync(status => status == InvitationStatus.Invited || status == InvitationStatus.Undelivered, cancel);
         var requested = SetUpdateRequest.Find(pending.Set);
-        var isOutdated = requested is not null && await IsOutdated(work, pending, requested, cancel);
+        var isOutdated = requested is not null && await IsOutdated(context, pending, requested, cancel);
         return new PendingUpdate(pending.Basis, pending.Edits, notStarted)
         {
             Tests = [.. pending.Tests.Select(test => test.Id)],
@@ -145,7 +146,7 @@ public sealed class SetUpdates(TeamAuthorizer authorizer, PendingEditLoader load
     }
 
     private async Task<bool> IsOutdated(
-        TeamContext work, PendingEdits pending, SetUpdateRequest requested, CancellationToken cancel)
+        TeamContext context, PendingEdits pending, SetUpdateRequest requested, CancellationToken cancel)
     {
         if (requested.Basis != pending.Basis)
         {
@@ -153,12 +154,14 @@ public sealed class SetUpdates(TeamAuthorizer authorizer, PendingEditLoader load
         }
 
         return requested.Choices.Any(choice => choice.ConfirmedBasis is not null)
-            && await planner.Plan(work, pending.Set.Id, requested, cancel) is { HasOutdatedChoice: true };
+            && await planner.Plan(context, pending.Set.Id, requested, cancel) is { HasOutdatedChoice: true };
     }
 
-    private async Task<TeamResult<AppliedUpdate>> Commit(TeamContext work, SetUpdatePlan plan)
+    private async Task<TeamResult<AppliedUpdate>> Commit(TeamContext context, SetUpdatePlan plan)
     {
-        await work.Lock();
-        return await SetReviews.AreRequired(work) ? TeamOutcome.ApprovalRequired : await planner.Commit(work, plan);
+        await context.Lock();
+        return await SetReviews.AreRequired(context)
+            ? TeamOutcome.ApprovalRequired
+            : await planner.Commit(context, plan);
     }
 }

@@ -219,7 +219,7 @@ internal sealed class PrimaryBackupNode(ReplicationOptions options)
 
     private void SetSuspicionTimer(int epoch, Effects<ReplicationMessage> effects)
     {
-        if (epoch < Options.MostFailovers)
+        if (epoch < Options.MaxFailovers)
         {
             effects.SetTimer(SuspicionTimer, Options.SuspicionMicroseconds, Options.SuspicionMicroseconds);
         }

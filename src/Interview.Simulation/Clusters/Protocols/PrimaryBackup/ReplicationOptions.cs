@@ -33,7 +33,7 @@ internal sealed record ReplicationOptions(int Replicas)
     public long SuspicionMicroseconds { get; init; } = 200_000;
 
     /// <summary>The maximum number of failovers; at least 0.</summary>
-    public int MostFailovers { get; init; } = 1;
+    public int MaxFailovers { get; init; } = 1;
 
     /// <summary>The total number of processes.</summary>
     public int Processes => Replicas + 2;
@@ -59,7 +59,7 @@ internal sealed record ReplicationOptions(int Replicas)
         Cluster.CheckRange(WriteMicroseconds, 0, int.MaxValue, nameof(WriteMicroseconds));
         Cluster.CheckRange(HeartbeatMicroseconds, 0, int.MaxValue, nameof(HeartbeatMicroseconds));
         Cluster.CheckRange(SuspicionMicroseconds, 0, int.MaxValue, nameof(SuspicionMicroseconds));
-        Cluster.CheckRange(MostFailovers, 0, int.MaxValue, nameof(MostFailovers));
+        Cluster.CheckRange(MaxFailovers, 0, int.MaxValue, nameof(MaxFailovers));
         return this;
     }
 }

@@ -8,7 +8,7 @@ internal sealed class RaftClients(RaftOptions options)
 
     public RaftClient On(int self, RaftClient client, in Input<RaftMessage> input, Effects<RaftMessage> effects)
     {
-        if (client.Done == PlanOf(self).Operations.Length)
+        if (client.Done == GetPlan(self).Operations.Length)
         {
             return client;
         }
@@ -38,33 +38,33 @@ internal sealed class RaftClients(RaftOptions options)
 
     private RaftClient Begin(int self, RaftClient client, Effects<RaftMessage> effects)
     {
-        if (client.Done == PlanOf(self).Operations.Length)
+        if (client.Done == GetPlan(self).Operations.Length)
         {
             return client;
         }
 
-        effects.Invoke(PlanOf(self).Operations[client.Done].Code);
+        effects.Invoke(GetPlan(self).Operations[client.Done].Code);
         return Ask(self, client, effects);
     }
 
     private RaftClient Ask(int self, RaftClient client, Effects<RaftMessage> effects)
     {
-        var plan = PlanOf(self);
-        if (client.Tries >= plan.MostTries)
+        var plan = GetPlan(self);
+        if (client.Tries >= plan.MaxTries)
         {
             return client;
         }
 
         var command = plan.Operations[client.Done] with { Client = self, Serial = client.Done + 1 };
         effects.Send(client.Target, new ClientRequest(command));
-        if (client.Tries + 1 < plan.MostTries)
+        if (client.Tries + 1 < plan.MaxTries)
         {
             effects.SetTimer(RaftNode.PatienceTimer, plan.Patience, plan.Patience);
         }
 
         // Unlimited retries aren't counted, so that they don't create distinct states.
-        return plan.MostTries == int.MaxValue ? client : client with { Tries = client.Tries + 1 };
+        return plan.MaxTries == int.MaxValue ? client : client with { Tries = client.Tries + 1 };
     }
 
-    private RaftClientPlan PlanOf(int self) => options.Clients[self - options.Servers];
+    private RaftClientPlan GetPlan(int self) => options.Clients[self - options.Servers];
 }

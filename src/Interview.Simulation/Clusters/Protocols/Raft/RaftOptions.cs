@@ -7,16 +7,16 @@ namespace Interview.Simulation.Clusters.Protocols.Raft;
 public sealed record RaftOptions
 {
     /// <summary>The maximum group size, limited by the bitmask that stores votes.</summary>
-    public const int MostServers = 31;
+    public const int MaxServers = 31;
 
     /// <summary>Creates default options for a group of the given size.</summary>
     /// <param name="servers">The number of servers, from 1 to 31. Their process indexes start at 0.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="servers"/> is outside its range.</exception>
     public RaftOptions(int servers)
     {
-        if (servers is < 1 or > MostServers)
+        if (servers is < 1 or > MaxServers)
         {
-            throw new ArgumentOutOfRangeException(nameof(servers), servers, $"Must be from 1 to {MostServers}.");
+            throw new ArgumentOutOfRangeException(nameof(servers), servers, $"Must be from 1 to {MaxServers}.");
         }
 
         Servers = servers;
@@ -92,9 +92,9 @@ public sealed record RaftOptions
 /// <summary>A client's workload: operations that it runs in order, one at a time.</summary>
 /// <param name="Operations">The operations; their clients and serial numbers are filled in.</param>
 /// <param name="Patience">The timeout before retrying on the next server, in microseconds.</param>
-/// <param name="MostTries">The maximum attempts per operation; at least 1.</param>
+/// <param name="MaxTries">The maximum attempts per operation; at least 1.</param>
 public sealed record RaftClientPlan(
-    ImmutableArray<RaftCommand> Operations, long Patience = 200_000, int MostTries = int.MaxValue);
+    ImmutableArray<RaftCommand> Operations, long Patience = 200_000, int MaxTries = int.MaxValue);
 
 /// <summary>How a leader answers a read.</summary>
 /// <remarks>D. Ongaro, "Consensus: Bridging Theory and Practice", 2014, section 6.4.</remarks>

@@ -22,7 +22,7 @@ public static class RegisterHistory
     /// The recorded operations. A write is encoded as its letter, and a read as 0 with a letter as its result.
     /// </param>
     public static ImmutableArray<Operation<Request, string>> Of(IEnumerable<RecordedOperation> operations) =>
-        [.. operations.Select(OperationOf)];
+        [.. operations.Select(GetOperation)];
 
     /// <summary>Determines whether a cluster's client history is linearizable for a single register.</summary>
     /// <param name="history">The history, such as <see cref="ClusterState{TState, TMessage}.History"/>.</param>
@@ -43,7 +43,7 @@ public static class RegisterHistory
         return cached.IsLinearizable;
     }
 
-    private static Operation<Request, string> OperationOf(RecordedOperation operation)
+    private static Operation<Request, string> GetOperation(RecordedOperation operation)
     {
         var client = string.Create(CultureInfo.InvariantCulture, $"{operation.Client}");
         var input = operation.Operation == ReadOperation

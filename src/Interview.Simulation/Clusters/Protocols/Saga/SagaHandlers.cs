@@ -74,7 +74,7 @@ internal sealed class SagaHandlers(SagaOptions options)
         }
 
         effects.SetTimer(Succeeds, SagaOptions.AttemptMicroseconds, SagaOptions.AttemptMicroseconds);
-        if (options.CanFail(self) && state.Failures < options.MostFailures)
+        if (options.CanFail(self) && state.Failures < options.MaxFailures)
         {
             var span = Math.Min(SagaOptions.AttemptMicroseconds / options.FailureChance, int.MaxValue);
             effects.SetTimer(Fails, 0, (long)Math.Round(span) - 1);

@@ -24,7 +24,7 @@ internal sealed record SagaOptions(int Steps)
     public int StubbornStep { get; init; }
 
     /// <summary>The maximum failures per compensation; at least 0. A bound guarantees termination.</summary>
-    public int MostFailures { get; init; } = int.MaxValue;
+    public int MaxFailures { get; init; } = int.MaxValue;
 
     /// <summary>Whether a compensation that failed is tried again.</summary>
     public bool Retries { get; init; } = true;
@@ -53,7 +53,7 @@ internal sealed record SagaOptions(int Steps)
         Cluster.CheckRange(Pivot, 0, Steps, nameof(Pivot));
         Cluster.CheckRange(FailureChance, 0, 1, nameof(FailureChance));
         Cluster.CheckRange(StubbornStep, 0, Steps, nameof(StubbornStep));
-        Cluster.CheckRange(MostFailures, 0, int.MaxValue, nameof(MostFailures));
+        Cluster.CheckRange(MaxFailures, 0, int.MaxValue, nameof(MaxFailures));
         Cluster.CheckRange(ReadMicroseconds, 0, int.MaxValue, nameof(ReadMicroseconds));
         Cluster.CheckRange(ResendMicroseconds, 0, int.MaxValue, nameof(ResendMicroseconds));
         return this;

@@ -31,7 +31,7 @@ internal enum ThreePhase
 
 /// <summary>A message of a three-phase commit.</summary>
 /// <param name="Kind">The message kind.</param>
-/// <param name="Phase">The phase that the receiver is to enter, or that the sender is in.</param>
+/// <param name="Phase">The phase that the receiver should enter, or that the sender is in.</param>
 [StructLayout(LayoutKind.Auto)]
 internal readonly record struct ThreePhaseMessage(ThreePhaseMessageKind Kind, ThreePhase Phase);
 

@@ -28,7 +28,7 @@ internal sealed record QuestionSignal(string Label, string Reason)
             return new("Weak signal", char.ToLowerInvariant(reason[0]) + reason[1..]);
         }
 
-        return report.Statistics is { Count: >= ItemStatistics.LeastForDiscrimination, Discrimination.Index: > 0 }
+        return report.Statistics is { Count: >= ItemStatistics.MinForDiscrimination, Discrimination.Index: > 0 }
             ? new("Good signal", "strong candidates do better on it") { IsGood = true }
             : null;
     }

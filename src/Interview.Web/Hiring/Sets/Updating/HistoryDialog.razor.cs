@@ -34,7 +34,7 @@ public sealed partial class HistoryDialog
 
     private async Task Load() => _review = await Reviews.Find(Context.User, Context.Team.Id, Context.Set.Id);
 
-    private async Task Apply(TeamQuestionStep step)
+    private async Task Apply(ReviewStep step)
     {
         var comment = FormText.NormalizeLines(_comment);
         var outcome = await Reviews.ApplyStep(
@@ -48,7 +48,7 @@ public sealed partial class HistoryDialog
 
         _error = null;
         _comment = "";
-        if (step == TeamQuestionStep.SentBack)
+        if (step == ReviewStep.SentBack)
         {
             await Context.Reload();
             Dialog.Close();

@@ -194,7 +194,7 @@ public sealed partial class SetActions
         }
 
         var outcome = await Reviews.ApplyStep(
-            Context.User, Context.Team.Id, Context.Set.Id, _status.Review!.ContentHash, TeamQuestionStep.Published, "");
+            Context.User, Context.Team.Id, Context.Set.Id, _status.Review!.ContentHash, ReviewStep.Published, "");
         await Snackbar.Report(Context, outcome, "Approved.");
     }
 }

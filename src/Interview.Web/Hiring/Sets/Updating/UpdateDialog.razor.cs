@@ -142,7 +142,7 @@ public sealed partial class UpdateDialog
 
     private async Task<TeamOutcome> Approve() => await Report(
         await Reviews.ApplyStep(
-            Context.User, TeamId, SetId, _review!.ContentHash, TeamQuestionStep.Published, comment: ""),
+            Context.User, TeamId, SetId, _review!.ContentHash, ReviewStep.Published, comment: ""),
         "Approved and updated.");
 
     private async Task<TeamOutcome> SaveAsNewSet()

@@ -250,7 +250,7 @@ public sealed partial class QuestionPane(TeamQuestionStore questionStore, IDialo
         }
     }
 
-    private async Task ApplyStep(TeamQuestionStep step)
+    private async Task ApplyStep(ReviewStep step)
     {
         if (!await Flush())
         {

@@ -32,7 +32,7 @@ public sealed partial class TeamQuestionHistoryDialog(TeamQuestionStore question
 
     private bool CanRestore => Team.Role.Allows(TeamRight.Curate) && TeamQuestion.State != TeamQuestionState.Retired;
 
-    /// <summary>Opens the dialog, and returns the text that the caller is to restore, if any.</summary>
+    /// <summary>Opens the dialog, and returns the text to restore, if any.</summary>
     internal static async Task<string?> Show(
         IDialogService dialogs, Team team, Guid user, TeamQuestion teamQuestion, bool needsScope = false)
     {
@@ -70,7 +70,7 @@ public sealed partial class TeamQuestionHistoryDialog(TeamQuestionStore question
     private string? FindReviewedText()
     {
         var earlierRequest = TeamQuestion.Events.LastOrDefault(questionEvent =>
-            questionEvent.Step == TeamQuestionStep.SentToReview
+            questionEvent.Step == ReviewStep.SentToReview
                 && questionEvent.ContentHash != TeamQuestion.Question.ContentHash);
         return _texts.GetValueOrDefault(earlierRequest?.ContentHash ?? "");
     }
@@ -88,7 +88,7 @@ public sealed partial class TeamQuestionHistoryDialog(TeamQuestionStore question
     }
 
     // A step applies to the text that the member has read on the page.
-    private async Task Apply(TeamQuestionStep step) =>
+    private async Task Apply(ReviewStep step) =>
         await Finish(await questionStore.ApplyStep(
             User, Team.Id, TeamQuestion.Question.Id, _readHash ?? Opened.Question.ContentHash, step, _comment));
 

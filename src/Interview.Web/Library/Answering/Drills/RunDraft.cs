@@ -121,7 +121,7 @@ public sealed class RunDraft
     /// <summary>Advances the run by the chosen step.</summary>
     internal void Choose(ushort choice)
     {
-        if (Playback is not { } run || run.Step >= RunDrill.MostSteps)
+        if (Playback is not { } run || run.Step >= RunDrill.MaxSteps)
         {
             return;
         }

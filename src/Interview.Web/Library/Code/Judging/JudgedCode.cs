@@ -30,6 +30,6 @@ public sealed record JudgedCode(string Code, Judgment Judgment, CodeMistake? Mis
         }
 
         var judgment = exercise.Judge(code, cancel);
-        return new(code, judgment, exercise.MistakeOf(judgment, cancel));
+        return new(code, judgment, exercise.GetMistake(judgment, cancel));
     }
 }

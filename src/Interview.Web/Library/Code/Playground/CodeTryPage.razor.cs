@@ -86,7 +86,7 @@ public sealed partial class CodeTryPage
             return;
         }
 
-        if (length > CodeJudge.MostBytes)
+        if (length > CodeJudge.MaxBytes)
         {
             _problem = "The code is longer than 20,480 characters. Shorten it.";
             return;

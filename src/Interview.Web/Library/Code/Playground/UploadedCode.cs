@@ -7,7 +7,7 @@ namespace Interview.Web.Library.Code.Playground;
 internal static class UploadedCode
 {
     /// <summary>UTF-32 uses four bytes per character.</summary>
-    private const int MaxBytes = 4 * CodeJudge.MostBytes;
+    private const int MaxBytes = 4 * CodeJudge.MaxBytes;
 
     /// <summary>Reads an uploaded file, and returns either its code or an error message.</summary>
     public static async Task<(string? Code, string? Problem)> Read(IFormFile file, CancellationToken cancel)

@@ -33,7 +33,7 @@ internal static class OwnImageEndpoints
     {
         context.Response.Headers.CacheControl = "no-store";
         return picture is { IsEmpty: false } bytes
-            ? TypedResults.Bytes(bytes, PictureFile.MediaTypeOf(name))
+            ? TypedResults.Bytes(bytes, PictureFile.GetMediaType(name))
             : TypedResults.NotFound();
     }
 }

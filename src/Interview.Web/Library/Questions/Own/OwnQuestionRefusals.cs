@@ -10,7 +10,7 @@ internal static class OwnQuestionRefusals
     {
         OwnQuestionOutcome.TooManyQuestions =>
             $"You can keep up to {Numbers.FormatCount(OwnQuestions.MaxQuestions)} questions. Delete some first.",
-        OwnQuestionOutcome.PicturesTooLarge =>
+        OwnQuestionOutcome.ImagesTooLarge =>
             $"You can keep up to {OwnPictures.MaxMegabytes} MB of pictures. Delete some questions with pictures first.",
         OwnQuestionOutcome.AlreadyExists => "This was already saved. Check your list of questions.",
         _ => "This question is no longer available.",

@@ -187,7 +187,7 @@ public abstract class PendingEditTests(Database database)
     {
         var review = await database.SetReviews.Find(user, test.Team.Id, test.Set, Cancel);
         return await database.SetReviews.ApplyStep(
-            user, test.Team.Id, test.Set, review!.ContentHash, TeamQuestionStep.Published, "", Cancel);
+            user, test.Team.Id, test.Set, review!.ContentHash, ReviewStep.Published, "", Cancel);
     }
 }
 

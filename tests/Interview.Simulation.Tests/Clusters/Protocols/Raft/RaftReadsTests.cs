@@ -51,8 +51,8 @@ public sealed class RaftReadsTests
             Begin = [new RaftServer(1, 0, RaftLog.Empty).Elected(0, 1)],
             Clients =
             [
-                new RaftClientPlan([new RaftCommand(RaftCommandKind.Read, 0, 0, 0)], MostTries: 1),
-                new RaftClientPlan([new RaftCommand(RaftCommandKind.Write, 7, 0, 0)], MostTries: 1),
+                new RaftClientPlan([new RaftCommand(RaftCommandKind.Read, 0, 0, 0)], MaxTries: 1),
+                new RaftClientPlan([new RaftCommand(RaftCommandKind.Write, 7, 0, 0)], MaxTries: 1),
             ],
         };
         for (var seed = 1UL; seed <= 10; seed++)

@@ -14,7 +14,7 @@ public sealed class RaftSearchTests
 
     private static readonly RaftOptions OneWrite = new(Servers)
     {
-        Clients = [new RaftClientPlan([new RaftCommand(RaftCommandKind.Write, 7, 0, 0)], MostTries: 1)],
+        Clients = [new RaftClientPlan([new RaftCommand(RaftCommandKind.Write, 7, 0, 0)], MaxTries: 1)],
     };
 
     /// <summary>

@@ -4,7 +4,7 @@ using Interview.EndToEnd.Tests.Pages;
 
 namespace Interview.EndToEnd.Tests.Mocks;
 
-public sealed class CodingMockTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
+public sealed class TimedExerciseTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
 {
     [Fact]
     public async Task The_interviewer_sees_the_code_as_it_grows_and_each_attempt()

@@ -15,10 +15,10 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Interviews.Coding;
 
-/// <summary>The form endpoints specific to coding mocks.</summary>
-internal static class CodingMockEndpoints
+/// <summary>The form endpoints specific to timed exercises.</summary>
+internal static class TimedExerciseEndpoints
 {
-    public static void MapCodingMocks(this IEndpointRouteBuilder routes)
+    public static void MapTimedExercises(this IEndpointRouteBuilder routes)
     {
         routes.MapPost(TimedExerciseDialog.StartUrl, Start);
         routes.MapPost("/mock/sessions/{id:guid}/run", Run);
@@ -88,7 +88,7 @@ internal static class CodingMockEndpoints
         [FromForm] string? number,
         MockSessions sessions,
         MockDocuments documents,
-        CodingMocks codingMocks,
+        TimedExercises timedExercises,
         HttpContext context)
     {
         if (context.User.GetVisitorId() is not { } user)
@@ -105,7 +105,7 @@ internal static class CodingMockEndpoints
         // If a script has already saved the code, this version number is stale.
         var text = (code ?? "").Replace("\r\n", "\n", StringComparison.Ordinal);
         await documents.Write(user, id, MockDocument.Code, text, FormText.ParseInt(number));
-        var problem = await codingMocks.Submit(user, id, text, context.RequestAborted);
+        var problem = await timedExercises.Submit(user, id, text, context.RequestAborted);
         return problem is null
             ? TypedResults.LocalRedirect(RoomEndpoints.GetUrl(id))
             : TypedResults.Text(problem, statusCode: StatusCodes.Status422UnprocessableEntity);

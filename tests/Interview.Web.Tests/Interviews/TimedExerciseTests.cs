@@ -8,7 +8,7 @@ using Interview.Web.Tests.Interviews.Room;
 
 namespace Interview.Web.Tests.Interviews;
 
-public sealed class CodingMockTests(ExerciseApp app) : IClassFixture<ExerciseApp>
+public sealed class TimedExerciseTests(ExerciseApp app) : IClassFixture<ExerciseApp>
 {
     private const string List = "/code";
 

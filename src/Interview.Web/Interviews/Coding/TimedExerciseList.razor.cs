@@ -12,7 +12,7 @@ using Microsoft.AspNetCore.Components.Authorization;
 namespace Interview.Web.Interviews.Coding;
 
 /// <summary>The user's timed exercises, with the unfinished ones first.</summary>
-public sealed partial class CodingMockList
+public sealed partial class TimedExerciseList
 {
     private List<(MockSummary Session, CodeQuestion Exercise)> _sessions = [];
     private IReadOnlySet<Guid> _solvedSessionIds = new HashSet<Guid>();
@@ -23,7 +23,7 @@ public sealed partial class CodingMockList
 
     [Inject] private MockSummaries Summaries { get; set; } = null!;
 
-    [Inject] private CodingMocks CodingMocks { get; set; } = null!;
+    [Inject] private TimedExercises TimedExercises { get; set; } = null!;
 
     /// <inheritdoc/>
     protected override async Task OnInitializedAsync()
@@ -41,7 +41,7 @@ public sealed partial class CodingMockList
         _sessions = [.. coding];
         if (_sessions.Count > 0)
         {
-            _solvedSessionIds = await CodingMocks.ListSolvedIds(user);
+            _solvedSessionIds = await TimedExercises.ListSolvedIds(user);
         }
     }
 
@@ -49,7 +49,7 @@ public sealed partial class CodingMockList
         session.IsEnded ? MockReportEndpoints.GetUrl(session.Id) : RoomEndpoints.GetUrl(session.Id);
 
     private static string GetTitle(MockSummary session, CodeQuestion exercise) =>
-        session.IsStarted || session.Role == MockRole.Interviewer ? exercise.Title : CodingMock.Label;
+        session.IsStarted || session.Role == MockRole.Interviewer ? exercise.Title : TimedExercise.Label;
 
     private string DescribeState(MockSummary session) => session switch
     {

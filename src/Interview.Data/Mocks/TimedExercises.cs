@@ -8,10 +8,10 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Mocks;
 
 /// <summary>
-/// Runs coding mocks: mock interviews based on an exercise. The first stage is writing the code, and the second is a
+/// Runs timed exercises: mock interviews based on an exercise. The first stage is writing the code, and the second is a
 /// follow-up question.
 /// </summary>
-public sealed class CodingMocks(
+public sealed class TimedExercises(
     MockSessions sessions,
     CodeAttempts attempts,
     IJudgeQueue queue,
@@ -67,7 +67,7 @@ public sealed class CodingMocks(
         return outcome == MockOutcome.Succeeded ? null : Closed;
     }
 
-    /// <summary>Returns the IDs of a user's coding mocks that have a passing attempt.</summary>
+    /// <summary>Returns the IDs of a user's timed exercises that have a passing attempt.</summary>
     /// <param name="user">The candidate or the interviewer.</param>
     public async Task<IReadOnlySet<Guid>> ListSolvedIds(Guid user, CancellationToken cancel = default)
     {
@@ -90,6 +90,6 @@ public sealed class CodingMocks(
     private static CodingAttempt Judge(CodeQuestion exercise, string code, CancellationToken cancel)
     {
         var judgment = exercise.Judge(code, cancel);
-        return CodingAttempt.Of(code, judgment, exercise.MistakeOf(judgment, cancel)?.Title);
+        return CodingAttempt.Of(code, judgment, exercise.GetMistake(judgment, cancel)?.Title);
     }
 }

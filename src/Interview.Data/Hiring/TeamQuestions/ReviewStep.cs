@@ -1,7 +1,7 @@
 namespace Interview.Data.Hiring.TeamQuestions;
 
-/// <summary>An action in the review workflow of a team's question.</summary>
-public enum TeamQuestionStep
+/// <summary>An action in the review of a team question or a set.</summary>
+public enum ReviewStep
 {
     /// <summary>The text was edited. If the team requires approval, the question returns to draft.</summary>
     Written,

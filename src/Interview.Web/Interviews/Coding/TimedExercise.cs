@@ -7,12 +7,12 @@ using Interview.Questions.Kinds.Code;
 
 namespace Interview.Web.Interviews.Coding;
 
-/// <summary>A coding mock from one participant's point of view.</summary>
+/// <summary>A timed exercise from one participant's point of view.</summary>
 /// <param name="Session">The session and its events.</param>
 /// <param name="Exercise">The coding exercise.</param>
-public sealed record CodingMock(MockSession Session, CodeQuestion Exercise)
+public sealed record TimedExercise(MockSession Session, CodeQuestion Exercise)
 {
-    /// <summary>What a learner's pages call a coding mock.</summary>
+    /// <summary>What a learner's pages call a timed exercise.</summary>
     internal const string Label = "Timed exercise";
 
     /// <summary>The index of the follow-up stage, which comes after coding.</summary>
@@ -40,8 +40,8 @@ public sealed record CodingMock(MockSession Session, CodeQuestion Exercise)
     /// <summary>The session's title, which hides the task from the candidate until the clock starts.</summary>
     public string Title => Session.KnowsTask ? Exercise.Title : Label;
 
-    /// <summary>Returns a session's coding mock, or null if it's another kind of interview.</summary>
-    internal static CodingMock? Of(MockSession? session, QuestionBank bank)
+    /// <summary>Returns a session's timed exercise, or null if it's another kind of interview.</summary>
+    internal static TimedExercise? Of(MockSession? session, QuestionBank bank)
     {
         if (session is null)
         {
@@ -49,7 +49,7 @@ public sealed record CodingMock(MockSession Session, CodeQuestion Exercise)
         }
 
         var exercise = bank.FindExercise(session);
-        return exercise is null ? null : new CodingMock(session, exercise);
+        return exercise is null ? null : new TimedExercise(session, exercise);
     }
 
     /// <summary>The time on the session's clock when an event occurred.</summary>
@@ -67,7 +67,7 @@ public sealed record CodingMock(MockSession Session, CodeQuestion Exercise)
         return time.TotalMinutes > Session.Minutes ? $"{text}, over time" : text;
     }
 
-    /// <summary>The events for a coding mock's button. Empty if the click came too late.</summary>
+    /// <summary>The events for a timed exercise's button. Empty if the click came too late.</summary>
     internal IEnumerable<NewMockEvent> CreateEvents(string? act, string words) => act switch
     {
         "say" => [new(Session.Role, MockEventKind.Said, words)],
