@@ -8,20 +8,21 @@ internal static class MatchViewBuilder
 {
     private const int MaxAlternativeTimes = 6;
 
-    public static async Task<MatchView> Build(MatchContext work, MatchSeatRow seat)
+    public static async Task<MatchView> Build(MatchContext context, MatchSeatRow seat)
     {
         var match = seat.Match;
-        var both = await work.FindPair(seat);
+        var both = await context.FindPair(seat);
         var partner = CreatePartnerCard(seat, both);
         var showsOwnMock = match.EndedAt is not null || seat.Mock == both?.Own.Row.Wish;
         var view = new MatchView(
-            match.Id, match.Kind, GetEffectiveState(match, work.Now), MatchTime.Of(match.Slot), partner)
+            match.Id, match.Kind, GetEffectiveState(match, context.Now), MatchTime.Of(match.Slot), partner)
         {
             OwnName = both?.Own.Row.Name ?? "",
             OwnLevel = seat.Level,
             HasAgreed = seat.HasAgreed,
             AnswerBy = match.AnswerBy,
-            OtherTimes = [.. ListAlternativeTimes(seat, both, work.Now).Take(MaxAlternativeTimes).Select(MatchTime.Of)],
+            OtherTimes =
+                [.. ListAlternativeTimes(seat, both, context.Now).Take(MaxAlternativeTimes).Select(MatchTime.Of)],
             AsksFirst = seat.AsksFirst,
             AskedMock = seat.Other?.Mock,
             OwnMock = showsOwnMock ? seat.Mock : null,
@@ -33,8 +34,8 @@ internal static class MatchViewBuilder
             IsNeverAgain = seat.IsNeverAgain,
             HasReported = seat.Report is not null,
         };
-        view = WithSessions(view, seat, await MatchSessions.ListForMatch(work.Db, match));
-        return view.State == MatchState.Agreed ? WithBookingDetails(view, seat, work.Now) : view;
+        view = WithSessions(view, seat, await MatchSessions.ListForMatch(context.Db, match));
+        return view.State == MatchState.Agreed ? WithBookingDetails(view, seat, context.Now) : view;
     }
 
     /// <summary>Returns the times to which a match can be rescheduled. Its current time counts as taken.</summary>

@@ -12,7 +12,7 @@ namespace Interview.Exchange.Qti;
 /// <summary>Reads a QTI 1.2 item by its Canvas question type, or else by its response elements.</summary>
 /// <param name="root">The item, without namespaces.</param>
 /// <param name="passage">The item with the text that this one asks about, or null.</param>
-/// <param name="keep">Imports the image at a URL, as in <see cref="ForeignHtml"/>.</param>
+/// <param name="importImage">Imports the image at a URL, as in <see cref="ForeignHtml"/>.</param>
 internal sealed partial class Qti1Reader(
     XElement root, XElement? passage, ImportCollector collector, Func<string, string?> importImage)
 {

@@ -20,7 +20,7 @@ public sealed record NearestSettings(Settings? Settings, ImmutableArray<SettingC
     /// </summary>
     /// <param name="settings">The starting settings, which aren't tried themselves.</param>
     /// <param name="fact">The name of one of the scenario's facts.</param>
-    /// <param name="said">The target value, in a form that <see cref="FactValue.IsMatchedBy"/> accepts.</param>
+    /// <param name="answer">The target value, in a form that <see cref="FactValue.IsMatchedBy"/> accepts.</param>
     /// <param name="cancel">Stops the search, which then reports no match.</param>
     /// <param name="maxRuns">The maximum number of runs, at least 0.</param>
     /// <returns>The nearest settings found. The result is deterministic.</returns>

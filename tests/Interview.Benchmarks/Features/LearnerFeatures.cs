@@ -1,4 +1,3 @@
-using Interview.Benchmarks.Apps;
 using Interview.Benchmarks.Circuits;
 using Interview.Benchmarks.Learners;
 using Interview.Questions;

@@ -1,7 +1,6 @@
 using Interview.Data.Hiring.Assessing;
 using Interview.Data.Hiring.Grading;
 using Interview.Data.Hiring.Messages;
-using Interview.Data.Hiring.People;
 using Interview.Data.Hiring.Reports;
 using Interview.Data.Sessions;
 using Microsoft.EntityFrameworkCore;

@@ -1,5 +1,4 @@
 using Interview.Data.Hiring.Assessing;
-using Interview.Data.Hiring.People;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Hiring.People.Table;

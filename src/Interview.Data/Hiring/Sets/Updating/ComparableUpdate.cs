@@ -1,7 +1,6 @@
 using Interview.Data.Hiring.Assessing;
 using Interview.Data.Hiring.PassingScores;
 using Interview.Data.Hiring.Reports;
-using Interview.Data.Hiring.Sets;
 using Interview.Questions;
 using Interview.Questions.Kinds.Code;
 using Interview.Questions.Kinds.Open;

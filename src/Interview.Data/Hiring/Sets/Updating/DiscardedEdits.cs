@@ -1,4 +1,3 @@
-using Interview.Data.Hiring.Sets;
 using Interview.Data.Model;
 
 namespace Interview.Data.Hiring.Sets.Updating;

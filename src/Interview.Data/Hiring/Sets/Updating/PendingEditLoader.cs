@@ -1,4 +1,3 @@
-using Interview.Data.Hiring.Sets;
 using Interview.Data.Hiring.TeamQuestions;
 using Interview.Data.Model;
 using Interview.Data.Questions;

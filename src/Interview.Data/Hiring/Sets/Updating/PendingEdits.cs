@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Interview.Data.Hiring.Assessing;
-using Interview.Data.Hiring.Sets;
 using Interview.Data.Model;
 
 namespace Interview.Data.Hiring.Sets.Updating;

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Interview.Data.Hiring.Reports;
-using Interview.Data.Hiring.Sets;
 using Interview.Questions;
 using Interview.Questions.Kinds.Cloze;
 

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Interview.Data.Hiring.Sets;
 
 namespace Interview.Data.Hiring.Sets.Updating;
 

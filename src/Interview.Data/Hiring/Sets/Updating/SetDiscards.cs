@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Interview.Data.Hiring.Sets;
 using Interview.Data.Hiring.TeamQuestions;
 using Interview.Data.Model;
 using Interview.Data.Questions;

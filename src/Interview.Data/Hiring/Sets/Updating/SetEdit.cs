@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Interview.Data.Hiring.Sets;
 
 namespace Interview.Data.Hiring.Sets.Updating;
 

@@ -1,6 +1,5 @@
 using Interview.Data.Hiring.Assessing;
 using Interview.Data.Hiring.Reports;
-using Interview.Data.Hiring.Sets;
 using Interview.Data.Hiring.Webhooks;
 using Interview.Data.Model;
 using Interview.Data.Sessions;

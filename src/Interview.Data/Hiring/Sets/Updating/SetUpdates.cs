@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Data.Hiring.Assessing;
 using Interview.Data.Hiring.Reports;
-using Interview.Data.Hiring.Sets;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Hiring.Sets.Updating;

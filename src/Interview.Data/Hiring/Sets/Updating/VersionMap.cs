@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using Interview.Data.Hiring.Sets;
 using Interview.Data.Model;
 
 namespace Interview.Data.Hiring.Sets.Updating;
