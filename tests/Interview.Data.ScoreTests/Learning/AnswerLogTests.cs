@@ -16,7 +16,8 @@ public abstract class AnswerLogTests(Database database)
         database.Clock.Advance(TimeSpan.FromMinutes(1));
         await database.Sessions.Answer(
             new Submission(
-                learner.User, learner.Session, 1, 1, "1", Confidence.Low) { Took = TimeSpan.FromSeconds(20) },
+                learner.User, learner.Session, 1, 1, "1", Confidence.Low)
+            { Took = TimeSpan.FromSeconds(20) },
             Learner.Cancel);
 
         var questions = (await learner.GetSession()).Items;

@@ -8,19 +8,19 @@ internal static class TeamQuestionWorkflow
     /// </summary>
     public static TeamQuestionState? GetNextState(
         TeamQuestionState state, ReviewStep step, TeamRole role) => (state, step) switch
-    {
-        (_, ReviewStep.Commented) when role.Allows(TeamRight.Review) => state,
-        (TeamQuestionState.Draft or TeamQuestionState.Retired, ReviewStep.SentToReview) when role.Allows(
-            TeamRight.Curate) =>
-            TeamQuestionState.InReview,
-        (TeamQuestionState.InReview, ReviewStep.SentBack) when role.Allows(TeamRight.Review) =>
-            TeamQuestionState.Draft,
-        (TeamQuestionState.InReview, ReviewStep.Published) when role.Allows(TeamRight.Review) =>
-            TeamQuestionState.Published,
-        (TeamQuestionState.Published, ReviewStep.Retired) when role.Allows(TeamRight.Curate) =>
-            TeamQuestionState.Retired,
-        _ => null,
-    };
+        {
+            (_, ReviewStep.Commented) when role.Allows(TeamRight.Review) => state,
+            (TeamQuestionState.Draft or TeamQuestionState.Retired, ReviewStep.SentToReview) when role.Allows(
+                TeamRight.Curate) =>
+                TeamQuestionState.InReview,
+            (TeamQuestionState.InReview, ReviewStep.SentBack) when role.Allows(TeamRight.Review) =>
+                TeamQuestionState.Draft,
+            (TeamQuestionState.InReview, ReviewStep.Published) when role.Allows(TeamRight.Review) =>
+                TeamQuestionState.Published,
+            (TeamQuestionState.Published, ReviewStep.Retired) when role.Allows(TeamRight.Curate) =>
+                TeamQuestionState.Retired,
+            _ => null,
+        };
 
     /// <summary>Returns why a step's comment is refused, or null if it's valid.</summary>
     public static TeamOutcome? FindCommentRefusal(ReviewStep step, string comment)

@@ -35,7 +35,8 @@ internal sealed class MockReportBuilder(
         if (session.FrozenReport is not null || (session.HasSteps && !state.GetLines(CueKind.Stage).Any()))
         {
             return new(
-                state.Mock, session, Taken: default, Stages: [], texts) { MockState = state, IsInBank = isInBank };
+                state.Mock, session, Taken: default, Stages: [], texts)
+            { MockState = state, IsInBank = isInBank };
         }
 
         return BuildGradedReport(state, texts) with { MockState = state, IsInBank = isInBank };

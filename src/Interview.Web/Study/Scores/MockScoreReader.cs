@@ -62,7 +62,8 @@ internal sealed class MockScoreReader(
         var log = new ReviewLog(grades);
         var at = mock.Session.EndedAt!.Value;
         var row = new ScoreRow(
-            ScoreKind.Mock, mock.Session.Id.ToString(), dayOf(at), at) { Title = mock.Title };
+            ScoreKind.Mock, mock.Session.Id.ToString(), dayOf(at), at)
+        { Title = mock.Title };
         if (mock.Session.Role == MockRole.Interviewer)
         {
             return row with { IsOnlyListed = true, Note = "You were the interviewer" };

@@ -19,7 +19,8 @@ internal sealed class StageReader(
 
     private readonly Dictionary<Guid, StageSource> _tests = tests.ToDictionary(test => test.Id, test =>
         new StageSource(
-            test.Id, test.Terms.Title, test.Terms.OpensAt) { IsClosed = test.Terms.ClosesAt <= context.Now });
+            test.Id, test.Terms.Title, test.Terms.OpensAt)
+        { IsClosed = test.Terms.ClosesAt <= context.Now });
 
     public IEnumerable<Guid> TestIds => _tests.Keys;
 
