@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using Interview.Data.Model;
 using Interview.Data.Sessions;
 using Interview.Practice;
@@ -16,8 +15,7 @@ internal sealed class ExportedAnswer
 
     public required Guid? SessionId { get; init; }
 
-    [JsonPropertyName("place")]
-    public required int? Index { get; init; }
+    public required int? Place { get; init; }
 
     public required string QuestionId { get; init; }
 
@@ -32,8 +30,7 @@ internal sealed class ExportedAnswer
     /// <summary>From 0 to 1; null while the exam runs, and for code that the judge hasn't decided.</summary>
     public required double? Score { get; init; }
 
-    [JsonPropertyName("certainty")]
-    public required Confidence? Confidence { get; init; }
+    public required Confidence? Certainty { get; init; }
 
     public required DateTimeOffset At { get; init; }
 
@@ -51,14 +48,14 @@ internal sealed class ExportedAnswer
         Id = row.Id,
         UserId = row.UserId,
         SessionId = row.SessionId,
-        Index = row.Index,
+        Place = row.Index,
         QuestionId = row.QuestionId,
         ContentHash = row.ContentHash,
         Seed = row.Seed,
         Try = row.Try,
         Response = row.Response,
         Score = isScoreKnown && !row.ToGivenAnswer().IsUndecided ? row.Score : null,
-        Confidence = row.Confidence,
+        Certainty = row.Confidence,
         At = row.At,
         Hints = row.Hints,
         TookMs = row.TookMs,

@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using Interview.Data.Model;
 
 namespace Interview.Data.Accounts;
@@ -10,7 +9,7 @@ internal sealed record ExportedRun(
     string Quiz,
     string Title,
     string Mode,
-    [property: JsonPropertyName("asksCertainty")] bool AsksConfidence,
+    bool AsksCertainty,
     DateTimeOffset StartedAt,
     DateTimeOffset? Deadline,
     DateTimeOffset? FinishedAt,

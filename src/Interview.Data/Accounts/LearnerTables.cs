@@ -26,8 +26,30 @@ internal static class LearnerTables
     public static readonly ImmutableArray<LearnerTable> All =
     [
         new LearnerTable<AttemptRow>("answers", (db, learner) => db.Attempts.Where(row => row.UserId == learner)),
-        new LearnerTable<SessionItemRow>("questions", (db, learner) => db.SessionItems.Where(
-            item => db.Sessions.Where(row => row.UserId == learner).Select(row => row.Id).Contains(item.SessionId))),
+        new LearnerTable<SessionItemRow>(
+            "questions",
+            (db, learner) => db.SessionItems.Where(
+                item => db.Sessions.Where(row => row.UserId == learner).Select(row => row.Id).Contains(item.SessionId)),
+            row => new
+            {
+                row.SessionId,
+                Place = row.Index,
+                row.Section,
+                row.SectionTitle,
+                row.QuestionId,
+                row.ContentHash,
+                row.Seed,
+                row.IsFlagged,
+                row.Reason,
+                row.Hints,
+                row.IsShown,
+                row.Draft,
+                row.DraftNumber,
+                row.DraftLateSeconds,
+                row.PassingCode,
+                row.FailedCode,
+                row.SetRow,
+            }),
         new LearnerTable<SessionRow>(
             "runs", (db, learner) => db.Sessions.Where(row => row.UserId == learner), row => ExportedRun.FromRow(row)),
         new LearnerTable<SettingsRow>(

@@ -201,6 +201,11 @@ internal sealed class JudgeRun(string code, Exercise? exercise, Limits limits, C
         {
             return null;
         }
+        catch (RefusedException) when (IsBroken(run))
+        {
+            // The code is broken, whatever another interleaving would go on to use.
+            return null;
+        }
     }
 
     /// <summary>A line of the judged code at which a thread stood when the search ended.</summary>

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
 using Interview.Data.Preferences;
 using Interview.Practice.Planning;
 
@@ -17,11 +18,20 @@ public sealed record Shown(
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping, // easier to read, and never part of a page
         Converters = { new JsonStringEnumConverter() },
         WriteIndented = true,
+        TypeInfoResolver = new DefaultJsonTypeInfoResolver { Modifiers = { KeepReleasedNames } },
     };
 
     public static Shown Read(string file) => JsonSerializer.Deserialize<Shown>(File.ReadAllText(file), Json)!;
 
     public void Write(string file) => File.WriteAllText(file, JsonSerializer.Serialize(this, Json) + "\n");
+
+    private static void KeepReleasedNames(JsonTypeInfo type)
+    {
+        foreach (var property in type.Properties.Where(property => property.Name == "asksConfidence"))
+        {
+            property.Name = "asksCertainty";
+        }
+    }
 }
 
 /// <summary>An account's credentials.</summary>
@@ -42,7 +52,8 @@ public sealed record AccountShown(
 /// <summary>The result page of an exam.</summary>
 /// <param name="Score">The score, such as <c>4.5 of 12</c>.</param>
 /// <param name="Confidence">Each confidence level, with its answer count and proportion correct.</param>
-public sealed record ExamShown(Guid Session, string Score, ImmutableArray<string> Confidence);
+public sealed record ExamShown(
+    Guid Session, string Score, [property: JsonPropertyName("certainty")] ImmutableArray<string> Confidence);
 
 /// <summary>A half-finished quiz.</summary>
 /// <param name="Number">The number of the question at which it stopped, from 1.</param>

@@ -10,7 +10,7 @@ public enum NoticeKinds
     Finished = 1,
 
     /// <summary>Answers are awaiting the member's grades.</summary>
-    GradesDue = 2,
+    MarksDue = 2,
 
     /// <summary>A question or a question set waits for approval.</summary>
     ApprovalDue = 4,

@@ -6,7 +6,7 @@ namespace Interview.Data.Hiring.Messages;
 /// <summary>Stores each member's email notification preferences.</summary>
 public sealed class NotificationPreferences(TeamAuthorizer authorizer)
 {
-    private const NoticeKinds ForReviewers = NoticeKinds.GradesDue | NoticeKinds.ApprovalDue;
+    private const NoticeKinds ForReviewers = NoticeKinds.MarksDue | NoticeKinds.ApprovalDue;
     private const NoticeKinds ForCurators =
         NoticeKinds.ChangesWanted | NoticeKinds.DeletionAsked | NoticeKinds.InvitationProblems;
 

@@ -10,7 +10,7 @@ namespace Interview.Data.Hiring.Messages;
 internal static class TeamNotifications
 {
     private const NoticeKinds RoutineKinds =
-        NoticeKinds.Finished | NoticeKinds.GradesDue | NoticeKinds.Expired | NoticeKinds.Withdrew;
+        NoticeKinds.Finished | NoticeKinds.MarksDue | NoticeKinds.Expired | NoticeKinds.Withdrew;
 
     /// <summary>How long candidate notifications are batched after an email, since there can be hundreds.</summary>
     private static readonly TimeSpan CandidateDigestInterval = TimeSpan.FromHours(4);
@@ -30,7 +30,7 @@ internal static class TeamNotifications
             Add(db, members, NoticeKinds.Finished, assessment.Id, now);
             var graderIds = await Graders.ListResponsible(db, assessment.Id, CancellationToken.None);
             var graders = members.FindAll(member => graderIds.Contains(member.UserId));
-            Add(db, graders, NoticeKinds.GradesDue, assessment.Id, now);
+            Add(db, graders, NoticeKinds.MarksDue, assessment.Id, now);
             await db.SaveChangesAsync();
         }
     }
@@ -58,7 +58,7 @@ internal static class TeamNotifications
     {
         var members = await QueryMembers(context.Db, context.TeamId)
             .Where(row => graders.Contains(row.UserId) && row.UserId != context.User).ToListAsync();
-        Add(context.Db, members, NoticeKinds.GradesDue, assessment, context.Now);
+        Add(context.Db, members, NoticeKinds.MarksDue, assessment, context.Now);
         await context.Db.SaveChangesAsync();
     }
 

@@ -39,7 +39,7 @@ internal sealed class ActionItems(
     {
         var pending = await grading.ListPending(user, team, cancel) ?? [];
         return pending.Select(grades => new ActionItem(
-            NoticeKinds.GradesDue,
+            NoticeKinds.MarksDue,
             grades.Assessment,
             $"Grade {Numbers.Pluralize(grades.Answers, "answer")}",
             grades.Title,
@@ -89,7 +89,7 @@ public sealed record ActionItem(NoticeKinds Kind, Guid Subject, string Text, str
     /// <summary>The label of the button that opens the item.</summary>
     public string Button { get; init; } = Kind switch
     {
-        NoticeKinds.GradesDue => "Start grading",
+        NoticeKinds.MarksDue => "Start grading",
         NoticeKinds.ApprovalDue => "Start the review",
         NoticeKinds.ChangesWanted => "See their comments",
         NoticeKinds.Finished => "See the results",

@@ -114,7 +114,7 @@ public abstract class GradingTests(Database database)
         await round.Marks(team.Reviewer, attempt, 0, [.. Enumerable.Range(0, found)]);
 
         await using var db = database.Context();
-        Assert.Equal(notices, db.Notices.Count(row => row.UserId == team.Owner && row.Kind == NoticeKinds.GradesDue));
+        Assert.Equal(notices, db.Notices.Count(row => row.UserId == team.Owner && row.Kind == NoticeKinds.MarksDue));
     }
 
     [Fact]

@@ -59,13 +59,13 @@ public abstract class NewsTests(Database database)
     {
         var (team, assessment) = await Assessment();
         await Finishes(team, assessment);
-        var first = await ListNotified(team, NoticeKinds.GradesDue);
+        var first = await ListNotified(team, NoticeKinds.MarksDue);
 
         await database.Services.GetRequiredService<GradingTeams>()
             .SetGrader(team.Owner, team.Id, assessment, team.Curator, isWanted: true, Cancel);
 
         Assert.Equal(["Reviewer 1"], first);
-        Assert.Equal(["Curator 1"], await ListNotified(team, NoticeKinds.GradesDue));
+        Assert.Equal(["Curator 1"], await ListNotified(team, NoticeKinds.MarksDue));
     }
 
     [Fact]
