@@ -52,7 +52,11 @@ public sealed class EmptyMachine : IAsyncLifetime
     public async Task Uninstall()
     {
         await Dotnet(WorkFolder, "tool", "uninstall", "interview", "--tool-path", Tools);
-        Assert.Empty(Directory.EnumerateFiles(Tools, "*", SearchOption.AllDirectories));
+
+        // The SDK keeps its own lock files.
+        Assert.All(
+            Directory.EnumerateFiles(Tools, "*", SearchOption.AllDirectories),
+            file => Assert.Equal(Path.Combine(Tools, ".store", ".locks"), Path.GetDirectoryName(file)));
     }
 
     /// <summary>Runs the installed tool to completion.</summary>

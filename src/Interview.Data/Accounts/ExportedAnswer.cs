@@ -7,6 +7,7 @@ namespace Interview.Data.Accounts;
 /// <summary>
 /// An answer in a learner's data export: the whole row, except for a score that hasn't been released.
 /// </summary>
+/// <remarks>Its properties are named after the download's fields.</remarks>
 internal sealed class ExportedAnswer
 {
     public required Guid Id { get; init; }

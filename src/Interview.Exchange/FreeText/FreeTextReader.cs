@@ -101,7 +101,9 @@ internal sealed class FreeTextReader(ImportCollector collector, bool isMarkdown)
     /// <summary>Converting Markdown can drop words, as in a comment, so the collector looks for these.</summary>
     private static SourceText ToSource(TextSpan span)
     {
-        var isCopied = span.Role is TextRole.Prompt or TextRole.Explanation && span.Text is not ['`' or '~', ..];
+        var continuesOption = span is { Role: TextRole.Option, Kind: SpanKind.Text, IsListItem: false };
+        var isCopied = (span.Role is TextRole.Prompt or TextRole.Explanation || continuesOption)
+            && span.Text is not ['`' or '~', ..];
         var isNumber = span.Text.Length > 0 && !span.Text.Any(char.IsLetter);
         return new SourceText(span.Line, span.Source)
         {

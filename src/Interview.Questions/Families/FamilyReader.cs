@@ -34,7 +34,13 @@ internal static class FamilyReader
                 select combination.SetItem(entry.Key, value);
         }
 
-        if (count is 0 or > MaxCombinations)
+        // A name without values already has its fault.
+        if (count == 0)
+        {
+            return [];
+        }
+
+        if (count > MaxCombinations)
         {
             faults.Add(
                 fields.LineOf(Vary),
@@ -94,7 +100,9 @@ internal static class FamilyReader
         if (values.IsEmpty)
         {
             faults.Add(
-                entry.Line, $"\"{entry.Key}\" has no values.", "Write a list such as [3, 5] or a range such as 1..3.");
+                entry.Line,
+                $"\"{entry.Key}\" has no values.",
+                $"Write a list such as [3, 5], or a range such as 1..3 with at most {MaxCombinations} values.");
         }
 
         return values;

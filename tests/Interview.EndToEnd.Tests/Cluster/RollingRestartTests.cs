@@ -59,7 +59,9 @@ public sealed class RollingRestartTests(Site site) : IAsyncLifetime
         var stop = node.Stop();
         await Until(async () => await GetStatus(node.Address) == HttpStatusCode.ServiceUnavailable);
 
-        var next = await visitor.StartQuiz("exam", Cancel);
+        // The same quiz would offer to continue the running exam.
+        var other = await visitor.Load("/quiz/replication", Cancel);
+        var next = await visitor.Submit(other, "/quiz/replication/start", new() { ["mode"] = "exam" }, Cancel);
         await using (await Circuit.Open(next, visitor, "onchange", Cancel))
         {
             Assert.NotEqual(node, site.NodeOf("/_blazor/negotiate"));

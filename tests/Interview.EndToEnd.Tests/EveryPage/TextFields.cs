@@ -59,7 +59,8 @@ internal static class TextFields
     /// <summary>Locates the text areas, answer fields, and title fields of interactive editors.</summary>
     private static ILocator Fields(IPage page) =>
         page.Locator("textarea, input[name=answer][type=text], [data-draft] input[type=text]")
-            .And(page.Locator(":enabled:not([readonly], [hidden], :is(.autosave, .mud-dialog) [hidden] *)"))
+            .And(page.Locator(
+                ":enabled:not([readonly], [hidden], :is(.autosave, .mud-dialog, live-interview) [hidden] *)"))
             .And(page.Locator(":not(dialog:not([open]) *, .mud-tab-panel:not(.mud-tab-panel-active) *)"))
             .And(page.Locator(".mud-dialog *, body:not(:has(.mud-dialog)) *"));
 
