@@ -11,6 +11,7 @@ using Interview.Data.Model;
 using Interview.Data.Partners;
 using Interview.Data.Sessions;
 using Interview.Data.Startup;
+using Interview.Data.Upgrades.FrozenReports.Grading;
 using Interview.Mocks.Reports;
 using Interview.Mocks.Solo;
 using Interview.Mocks.Verdicts;
@@ -49,6 +50,8 @@ public sealed class StoredNameTests
         ("frozen report", typeof(FrozenReport)),
         ("mock result", typeof(MockResult)),
         ("offline answer", typeof(OfflineAnswer)),
+        ("old model review", typeof(ModelReview)),
+        ("old verdict", typeof(MockVerdict)),
         ("solo plan", typeof(SoloPlan)),
         ("step", typeof(StepEvent)),
         ("take", typeof(TakeScript)),

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using Interview.Mocks.Sessions;
 using Interview.Practice;
 
@@ -13,7 +14,7 @@ internal sealed record MockReview(
     ImmutableArray<GradedPoint> Points,
     ImmutableArray<GradedFlag> Flags,
     ImmutableArray<GradedDive> Dives,
-    ImmutableArray<GradedDrill> Drills)
+    [property: JsonPropertyName("curveballs")] ImmutableArray<GradedDrill> Drills)
 {
     /// <summary>The estimates, predictions, and fixes that the app graded.</summary>
     public ImmutableArray<TestedAnswer> Tests { get; init; } = [];
