@@ -16,6 +16,7 @@ internal sealed partial class Outline
     private readonly TextStyle _style;
     private readonly bool _hasSigns;
     private readonly List<TextQuestion> _questions = [];
+    private readonly List<(TextSpan Topic, TextQuestion Question)> _topics = [];
     private TextQuestion? _current;
     private TextSpan? _topic;
     private int? _innerNumber;
@@ -42,8 +43,16 @@ internal sealed partial class Outline
             outline.Read(index);
         }
 
+        // An empty question isn't imported, so it can't keep its topic's words.
+        foreach (var (topic, _) in outline._topics.Where(use => HasText(use.Question)))
+        {
+            topic.Role = TextRole.Topic;
+        }
+
         return outline._questions;
     }
+
+    private static bool HasText(TextQuestion question) => question.Spans.Exists(span => span.Text.Length > 0);
 
     private static string GetTopicName(TextSpan? span)
     {
@@ -90,11 +99,6 @@ internal sealed partial class Outline
     {
         var span = _spans[index];
         var topic = GetTopicName(_topic);
-        if (topic.Length > 0)
-        {
-            _topic!.Role = TextRole.Topic;
-        }
-
         _current = new TextQuestion(span, topic)
         {
             HasOtherStyle = span.Style != _style && !HasNextNumber(span),
@@ -103,6 +107,11 @@ internal sealed partial class Outline
                 ? above
                 : null,
         };
+        if (topic.Length > 0)
+        {
+            _topics.Add((_topic!, _current));
+        }
+
         _questions.Add(_current);
         _innerNumber = null;
         _hasAsked = span.Asks;
