@@ -58,11 +58,26 @@ internal sealed class FreeTextReader(ImportCollector collector, bool isMarkdown)
             ListDoubts.AddAll(questions);
         }
 
+        AddAll(questions, spans);
+    }
+
+    private void AddAll(List<TextQuestion> questions, List<TextSpan> spans)
+    {
         var unused = new Queue<(SourceText Source, UnusedReason Reason)>(ListUnused(spans));
+        var usedTopics = new HashSet<TextSpan?>();
         foreach (var question in questions)
         {
             ReportUnused(unused, question.Head.Line);
-            Add(question);
+            if (TryAdd(question))
+            {
+                usedTopics.Add(question.TopicSpan);
+            }
+        }
+
+        // If none of a topic's questions could be read, nothing keeps its words.
+        foreach (var topic in questions.Select(question => question.TopicSpan).Except(usedTopics).OfType<TextSpan>())
+        {
+            collector.AddUnused(new SourceText(topic.Line, topic.Source), UnusedReason.Heading);
         }
 
         ReportUnused(unused, int.MaxValue);
@@ -119,11 +134,11 @@ internal sealed class FreeTextReader(ImportCollector collector, bool isMarkdown)
         }
     }
 
-    private void Add(TextQuestion question)
+    private bool TryAdd(TextQuestion question)
     {
         var line = question.Head.Line;
         var builder = new ItemBuilder(question, isMarkdown, what => collector.Note(line, what));
         var source = question.Spans.Where(span => span.Role != TextRole.Unused).Select(ToSource);
-        collector.Take(line, question.Head.Source, builder.Build, source);
+        return collector.Take(line, question.Head.Source, builder.Build, source);
     }
 }

@@ -16,7 +16,6 @@ internal sealed partial class Outline
     private readonly TextStyle _style;
     private readonly bool _hasSigns;
     private readonly List<TextQuestion> _questions = [];
-    private readonly List<(TextSpan Topic, TextQuestion Question)> _topics = [];
     private TextQuestion? _current;
     private TextSpan? _topic;
     private int? _innerNumber;
@@ -43,16 +42,8 @@ internal sealed partial class Outline
             outline.Read(index);
         }
 
-        // An empty question isn't imported, so it can't keep its topic's words.
-        foreach (var (topic, _) in outline._topics.Where(use => HasText(use.Question)))
-        {
-            topic.Role = TextRole.Topic;
-        }
-
         return outline._questions;
     }
-
-    private static bool HasText(TextQuestion question) => question.Spans.Exists(span => span.Text.Length > 0);
 
     private static string GetTopicName(TextSpan? span)
     {
@@ -99,19 +90,20 @@ internal sealed partial class Outline
     {
         var span = _spans[index];
         var topic = GetTopicName(_topic);
+        if (topic.Length > 0)
+        {
+            _topic!.Role = TextRole.Topic;
+        }
+
         _current = new TextQuestion(span, topic)
         {
+            TopicSpan = topic.Length > 0 ? _topic : null,
             HasOtherStyle = span.Style != _style && !HasNextNumber(span),
             TextAbove = _current is null && index > 0
                 && _spans[index - 1] is { IsName: false, IsHeading: false, Kind: SpanKind.Text or SpanKind.Code } above
                 ? above
                 : null,
         };
-        if (topic.Length > 0)
-        {
-            _topics.Add((_topic!, _current));
-        }
-
         _questions.Add(_current);
         _innerNumber = null;
         _hasAsked = span.Asks;

@@ -23,6 +23,9 @@ internal sealed class TextQuestion(TextSpan head, string topic)
     /// <summary>The span right above it, if that belongs to no question.</summary>
     public TextSpan? TextAbove { get; init; }
 
+    /// <summary>The heading or name that its topic comes from, if it has one.</summary>
+    public TextSpan? TopicSpan { get; init; }
+
     public TextChoice? Choice { get; private set; }
 
     /// <summary>The label of its written answer, if it has one.</summary>
