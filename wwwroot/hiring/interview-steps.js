@@ -43,7 +43,7 @@ export class InterviewSteps {
     this.#markRated();
     history.replaceState(history.state, "", `${location.pathname}#step-${this.current}`);
     if (movesFocus) {
-      const heading = this.#root.querySelector(`section[data-step="${this.current}"] :is(h1, h2)[tabindex]`);
+      const heading = this.#root.querySelector(`section[data-step="${this.current}"] h2[tabindex]`);
       /** @type {HTMLElement | null} */ (heading)?.focus({ preventScroll: true });
       scrollTo(0, 0);
     }

@@ -21,6 +21,9 @@ internal sealed partial record LivePage(Uri Address, string Html)
     /// <summary>The state that goes back to the server.</summary>
     public string State => StateComment.Match(Html).Groups["it"].Value;
 
+    /// <summary>On a quiz's page, the session that starting over would end. It's empty if there's none.</summary>
+    public string RunningSession => ReplacesField.Match(Html).Groups["it"].Value;
+
     /// <summary>The antiforgery token.</summary>
     public string FormToken => TokenField.Match(Html) is { Success: true } found
         ? found.Groups["it"].Value
@@ -34,4 +37,7 @@ internal sealed partial record LivePage(Uri Address, string Html)
 
     [GeneratedRegex("""name="__RequestVerificationToken" value="(?<it>[^"]+)""", RegexOptions.None, 1000)]
     private static partial Regex TokenField { get; }
+
+    [GeneratedRegex("""name="replaces" value="(?<it>[^"]+)""", RegexOptions.None, 1000)]
+    private static partial Regex ReplacesField { get; }
 }

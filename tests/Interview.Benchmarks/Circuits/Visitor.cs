@@ -51,7 +51,8 @@ internal sealed class Visitor : IDisposable
     public async Task<LivePage> StartQuiz(string mode, CancellationToken cancel)
     {
         var form = await Load(Quiz, cancel);
-        return await Submit(form, $"{Quiz}/start", new() { ["mode"] = mode }, cancel);
+        return await Submit(
+            form, $"{Quiz}/start", new() { ["mode"] = mode, ["replaces"] = form.RunningSession }, cancel);
     }
 
     /// <summary>Submits a form and returns the resulting page.</summary>

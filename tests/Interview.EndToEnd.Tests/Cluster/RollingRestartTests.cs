@@ -59,7 +59,7 @@ public sealed class RollingRestartTests(Site site) : IAsyncLifetime
         var stop = node.Stop();
         await Until(async () => await GetStatus(node.Address) == HttpStatusCode.ServiceUnavailable);
 
-        // The same quiz would offer to continue the running exam.
+        // Starting the same quiz over would wait for the locked exam.
         var other = await visitor.Load("/quiz/replication", Cancel);
         var next = await visitor.Submit(other, "/quiz/replication/start", new() { ["mode"] = "exam" }, Cancel);
         await using (await Circuit.Open(next, visitor, "onchange", Cancel))
