@@ -6,6 +6,7 @@ namespace Interview.Exchange.Tests;
 
 /// <summary>Types random questions in every combination of styles, and imports them.</summary>
 [Trait("Category", "Sampled")]
+[Trait("Category", "CI")]
 public sealed class TypedLayoutProperties
 {
     private static readonly QuestionBank Bank = QuestionBank.Load(Path.Combine(AppContext.BaseDirectory, "Tables"));
@@ -51,7 +52,7 @@ public sealed class TypedLayoutProperties
     private static void Check(IEnumerable<Layout> layouts)
     {
         var faults = new List<string>();
-        foreach (var (seed, layout) in layouts.Index())
+        foreach (var (seed, layout) in Sweep.Sample(layouts.Index()))
         {
             var random = new Random(seed);
             var questions = Enumerable.Range(0, random.Next(2, 6)).Select(_ => Generate(random, layout)).ToList();

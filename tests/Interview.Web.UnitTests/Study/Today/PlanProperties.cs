@@ -9,6 +9,7 @@ namespace Interview.Web.UnitTests.Study.Today;
 
 /// <summary>Seeded learners live through plans of 1 to 60 days on the shipped bank.</summary>
 [Trait("Category", "Sampled")]
+[Trait("Category", "CI")]
 public sealed class PlanProperties
 {
     private static readonly DateOnly Start = new(2026, 6, 1);
@@ -25,7 +26,7 @@ public sealed class PlanProperties
 
     [Theory, MemberData(nameof(Learners))]
     public void A_plan_keeps_its_rules(string round, int minutes, double accuracy, bool skipsDays) =>
-        Assert.All(Enumerable.Range(1, 10).Concat(Sweep.Sample(Enumerable.Range(11, 50))), days =>
+        Assert.All(Enumerable.Range(1, Math.Max(10, Sweep.Count(60))), days =>
         {
             var kind = Enum.Parse<RoundKind>(round);
             var goal = new Goal(Start, [Start.AddDays(days)], 3, minutes) { IsDesignRound = kind == RoundKind.Design };
