@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.CommandLine;
 using Interview.Mocks.Designs;
 using Interview.Mocks.Runs;
@@ -22,12 +23,7 @@ internal static class LintCommand
             var output = arguments.InvocationConfiguration.Output;
             var advice = Wording.Advice(options.GetFolders(arguments)[^1]);
             var isStrict = arguments.GetValue(strict);
-            var faults = AnswerProof.Lint(bank).AddRange(DrillChecks.FindFaults(bank))
-                .AddRange(DrawingChecks.FindFaults(bank))
-                .AddRange(BreakRun.FindFaults(bank))
-                .AddRange(SlotChecks.FindFaults(bank))
-                .AddRange(bank.QuestionsWithRetired.SelectMany(ScenarioSlots.FindUnknown))
-                .AddRange(FigureSlots.FindFaults(bank));
+            var faults = FindFaults(bank);
             if (isStrict)
             {
                 faults = faults.AddRange(advice);
@@ -46,6 +42,22 @@ internal static class LintCommand
         });
         command.Add(strict);
         return command;
+    }
+
+    /// <summary>The checks run side by side, because parts of each can use only one core.</summary>
+    private static ImmutableArray<Fault> FindFaults(QuestionBank bank)
+    {
+        Func<QuestionBank, IEnumerable<Fault>>[] checks =
+        [
+            _ => AnswerProof.Lint(bank),
+            DrillChecks.FindFaults,
+            DrawingChecks.FindFaults,
+            BreakRun.FindFaults,
+            SlotChecks.FindFaults,
+            _ => bank.QuestionsWithRetired.SelectMany(ScenarioSlots.FindUnknown),
+            FigureSlots.FindFaults,
+        ];
+        return [.. checks.AsParallel().AsOrdered().SelectMany(check => check(bank))];
     }
 
     private static void Write(

@@ -21,8 +21,8 @@ public static class AnswerProof
 
     /// <summary>Returns all errors in the bank, including refuted claims, sorted by file and line.</summary>
     public static ImmutableArray<Fault> Lint(QuestionBank bank) => Fault.InOrder(bank.AllFaults
-        .Concat(FindFaults(bank.QuestionsWithRetired.Where(question => question is not CodeQuestion)
-            .Concat(bank.Exercises)
+        .Concat(FindFaults(bank.Exercises
+            .Concat(bank.QuestionsWithRetired.Where(question => question is not CodeQuestion))
             .Concat(bank.ReservedQuestions)))
         .Concat(bank.RefutedStories)
         .Concat(bank.RefutedSituations)
