@@ -68,12 +68,15 @@ public sealed class AnswerLog(
 
     /// <summary>Finds the latest first try at a question outside any session, with this text and values.</summary>
     /// <returns>The response is empty if the learner asked for the answer.</returns>
-    public async Task<(string Response, int Hints, DateTimeOffset At)?> FindLatestOnCard(Guid user, Question question)
+    /// <param name="start">The earliest time to look at, so that the learner's whole history isn't read.</param>
+    public async Task<(string Response, int Hints, DateTimeOffset At)?> FindLatestOnCard(
+        Guid user, Question question, DateTimeOffset start)
     {
         await using var db = await contexts.CreateDbContextAsync();
         var seed = unchecked((long)question.Seed);
         var attempt = await db.Attempts
-            .Where(row => row.UserId == user && row.QuestionId == question.Id && row.SessionId == null)
+            .Where(row => row.UserId == user && row.At >= start)
+            .Where(row => row.QuestionId == question.Id && row.SessionId == null)
             .Where(row => row.ContentHash == question.ContentHash && row.Seed == seed && row.Try == 1)
             .OrderByDescending(row => row.At)
             .FirstOrDefaultAsync();

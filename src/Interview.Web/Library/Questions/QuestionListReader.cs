@@ -12,7 +12,7 @@ internal sealed class QuestionListReader(
     OwnQuestionSearch ownSearch,
     VisitorProgress progress,
     ITodayList today,
-    IHttpContextAccessor context)
+    CurrentLearner learner)
 {
     /// <summary>Parses a list's URL. It comes from the visitor, so only its query string is read.</summary>
     public SearchQuery Parse(string url)
@@ -40,5 +40,9 @@ internal sealed class QuestionListReader(
             await progress.SavedItems);
     }
 
-    private async Task<BankSearch> GetOwn() => await ownSearch.GetForLearner(context.HttpContext!.User.GetVisitorId());
+    private async Task<BankSearch> GetOwn()
+    {
+        var state = await learner.GetState();
+        return await ownSearch.GetForLearner(state is { HasOwnQuestions: true } ? state.User : null);
+    }
 }

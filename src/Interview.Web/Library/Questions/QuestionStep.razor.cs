@@ -141,7 +141,9 @@ public sealed partial class QuestionStep(QuestionBank bank, AnswerLog log, TimeP
     /// <summary>Finds the answer that a reload or Back shows again, so that its key can't just be picked.</summary>
     private async Task<CardAnswer?> FindAnswer(Guid user)
     {
-        if (await log.FindLatestOnCard(user, Question) is not var (response, hints, at))
+        // Two days cover today in any time zone.
+        var start = SinceTime ?? time.GetUtcNow().AddDays(-2);
+        if (await log.FindLatestOnCard(user, Question, start) is not var (response, hints, at))
         {
             return null;
         }

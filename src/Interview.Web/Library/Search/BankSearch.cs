@@ -20,6 +20,7 @@ internal sealed class BankSearch : IContentIndex
 
     private readonly Lazy<ImmutableArray<SearchEntry>> _entries;
     private readonly Lazy<FrozenDictionary<string, SearchEntry>> _byId;
+    private readonly Lazy<ILookup<string, SearchEntry>> _byTopic;
     private readonly Lazy<ILookup<string, string>> _synonyms;
     private readonly bool _buildsOnDemand;
     private readonly QuestionBank _bank;
@@ -38,6 +39,9 @@ internal sealed class BankSearch : IContentIndex
         _byId = new(() => all.Value.Where(entry => entry.Id is not null)
             .DistinctBy(entry => entry.Id, StringComparer.Ordinal)
             .ToFrozenDictionary(entry => entry.Id!, StringComparer.Ordinal));
+        _byTopic = new(() => Entries
+            .SelectMany(entry => entry.Topics.Distinct(StringComparer.Ordinal), (entry, topic) => (entry, topic))
+            .ToLookup(pair => pair.topic, pair => pair.entry, StringComparer.Ordinal));
         _synonyms = new(() => IndexSynonyms(bank.Synonyms));
         _bank = bank;
         _index = new(() => CreateIndex(beforeEntry: null));
@@ -84,7 +88,9 @@ internal sealed class BankSearch : IContentIndex
     {
         if (query.Text.Length == 0)
         {
-            return new SearchMatches([.. Entries.Concat(own?.Entries ?? []).Where(query.Matches)], []);
+            // Every topic's page lists its questions, so it shouldn't scan the bank.
+            var entries = query.IsForOneTopic ? _byTopic.Value[query.Topic!] : Entries;
+            return new SearchMatches([.. entries.Concat(own?.Entries ?? []).Where(query.Matches)], []);
         }
 
         var (hits, terms) = Score(query.Text);

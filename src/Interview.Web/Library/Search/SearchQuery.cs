@@ -59,6 +59,7 @@ public sealed record SearchQuery
         var values = QueryHelpers.ParseQuery(address);
         var notices = ImmutableArray.CreateBuilder<string>();
         var text = GetValue("q") ?? "";
+        var topicSlug = GetValue("topic");
         return new SearchQuery
         {
             Path = only is null ? "/search" : $"/{ToQueryValue(only.Value)}",
@@ -67,7 +68,7 @@ public sealed record SearchQuery
                 ?? ParseOption("in", "category", ListValues<SearchCategory>(), item => ToQueryValue(item!.Value)),
             Topic = ParseOption("topic", "topic", ListTopicAndSubjectSlugs(bank)),
             SubjectTopics =
-                [.. bank.Topics.Where(topic => topic.Subject.Slug == GetValue("topic")).Select(topic => topic.Slug)],
+                [.. bank.Topics.Where(topic => topic.Subject.Slug == topicSlug).Select(topic => topic.Slug)],
             Kind = ParseOption("kind", "kind", bank.Questions.Select(question => question.Kind)),
             Level = ParseOption("level", "level", Enumerable.Range(1, 5).Cast<int?>()),
             Status = ParseOption("status", "status", ListValues<QuestionStatus>(), item => ToQueryValue(item!.Value)),
@@ -124,6 +125,9 @@ public sealed record SearchQuery
         && (Topic is null || entry.Topics.Any(MatchesTopic))
         && (Kind is null || entry.Question?.Kind == Kind)
         && (Level is null || entry.Question?.Level == Level);
+
+    /// <summary>Whether <c>Topic</c> names a single topic, and not a subject.</summary>
+    internal bool IsForOneTopic => SubjectTopics.IsEmpty && Topic?.Contains('/', StringComparison.Ordinal) == true;
 
     private bool MatchesTopic(string topic) =>
         topic == Topic || topic.StartsWith($"{Topic}/", StringComparison.Ordinal)
