@@ -40,7 +40,7 @@ internal sealed class BankSearch : IContentIndex
             .DistinctBy(entry => entry.Id, StringComparer.Ordinal)
             .ToFrozenDictionary(entry => entry.Id!, StringComparer.Ordinal));
         _byTopic = new(() => Entries
-            .SelectMany(entry => entry.Topics.Distinct(StringComparer.Ordinal), (entry, topic) => (entry, topic))
+            .SelectMany(ListTopicsAndParents, (entry, topic) => (entry, topic))
             .ToLookup(pair => pair.topic, pair => pair.entry, StringComparer.Ordinal));
         _synonyms = new(() => IndexSynonyms(bank.Synonyms));
         _bank = bank;
@@ -116,6 +116,12 @@ internal sealed class BankSearch : IContentIndex
     /// <summary>Finds the matches in one category, best first.</summary>
     public ImmutableArray<SearchEntry> Find(string text, SearchCategory category) =>
         Find(new SearchQuery { Text = text, Category = category }).Entries;
+
+    /// <summary>A filter for <c>a/b</c> also matches the topic <c>a/b/c</c>.</summary>
+    private static IEnumerable<string> ListTopicsAndParents(SearchEntry entry) => entry.Topics
+        .Select(topic => topic.Split('/'))
+        .SelectMany(parts => Enumerable.Range(1, parts.Length).Select(count => string.Join('/', parts[..count])))
+        .Distinct(StringComparer.Ordinal);
 
     /// <summary>Maps each normalized term to the other terms in its groups.</summary>
     private static ILookup<string, string> IndexSynonyms(IEnumerable<string[]> groups)

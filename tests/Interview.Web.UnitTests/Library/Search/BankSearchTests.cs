@@ -140,5 +140,28 @@ public sealed class BankSearchTests : IDisposable
             SearchQuery.MaxTextLength, SearchQuery.Parse(_bank, null, $"?q={new string('a', 999)}").Text.Length);
     }
 
+    [Fact]
+    public void A_topic_lists_the_questions_of_a_topic_that_is_nested_in_it()
+    {
+        using var folder = new ContentFolder()
+            .Write("topics.yaml", """
+                modules:
+                  - slug: replication
+                    title: Replication
+                    topics:
+                      - { slug: replication/quorum, title: Quorums }
+                      - { slug: replication/quorum/sloppy, title: Sloppy quorums }
+                """)
+            .Write("questions/replication/overlap.md", Samples.SingleChoice.Replace(
+                "topic: replication/quorum", "topic: replication/quorum/sloppy", StringComparison.Ordinal));
+        var bank = folder.Load();
+        var query = SearchQuery.Parse(bank, SearchCategory.Questions, "?topic=replication/quorum");
+
+        var entry = Assert.Single(new BankSearch(bank).Find(query).Entries);
+
+        Assert.Equal("replication/quorum", query.Topic);
+        Assert.Contains("replication/quorum/sloppy", entry.Topics, StringComparer.Ordinal);
+    }
+
     private SearchMatches Find(string address) => _search.Find(SearchQuery.Parse(_bank, only: null, address));
 }
