@@ -176,7 +176,7 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
     public async Task A_deletion_is_reapplied_to_a_backup_of_the_last_release()
     {
         var user = await TestTeam.Account(database);
-        var backup = await BackUpAs("Format8");
+        var backup = await BackUpAs("Format9");
         await database.Data.Delete(user, Cancel);
 
         var result = await Restore(backup);

@@ -15,7 +15,7 @@ namespace Interview.Data.Tests.Startup;
 public sealed class RollingUpgradeTests(OwnServer server) : IDisposable
 {
     /// <summary>The last migration of the last release.</summary>
-    private const string Released = "Format8";
+    private const string Released = "Format9";
 
     /// <summary>A migration that has a successor, even right after a release.</summary>
     private const string Outdated = "Format7";

@@ -130,7 +130,7 @@ internal sealed class Company(IServiceProvider services)
         var request = new SetUpdateRequest(pending!.Basis);
         Assert.True((await GetService<SetUpdates>().Apply(owner, team, set, request, Cancel)).Succeeded);
         var current = await GetService<Assessments>().FindCurrent(owner, team, test, Cancel);
-        await Choose(owner, team, current!.Id, "Cy", option: 2);
+        await TalkThrough(owner, team, await Choose(owner, team, current!.Id, "Cy", option: 2));
         await GetService<CandidateDecisions>().Decide(owner, team, ann, Decision.Decline, "By the score", Cancel);
         await GetService<CandidateDecisions>().Decide(owner, team, bob, Decision.Advance, "By the score", Cancel);
     }
@@ -181,6 +181,14 @@ internal sealed class Company(IServiceProvider services)
         Assert.Equal(TeamOutcome.Succeeded, await GetService<Scorecards>().Submit(owner, team, id, card, Cancel));
         await GetService<InterviewDecisions>().Decide(owner, team, [id], Decision.Advance, "Clear", Cancel);
         await GetService<CandidateProfiles>().Merge(owner, team, candidate, interview.Candidate.Id, Cancel);
+    }
+
+    private async Task TalkThrough(Guid owner, Guid team, Guid candidate)
+    {
+        var request = new NewLiveInterview([owner]) { Candidate = candidate };
+        var id = (await GetService<LiveInterviews>().StartAboutTest(owner, team, request, Cancel)).Value;
+        var card = new Scorecard([new ScorecardAnswer([0], "Gave the reason")], Recommendation.No, "Guessed");
+        Assert.Equal(TeamOutcome.Succeeded, await GetService<Scorecards>().Submit(owner, team, id, card, Cancel));
     }
 
     private async Task CountGroups(Guid owner, Guid team, Guid assessment)

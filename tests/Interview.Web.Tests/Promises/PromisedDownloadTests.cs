@@ -40,13 +40,15 @@ public sealed class PromisedDownloadTests(ReleasedDataApp app) : IClassFixture<R
     [Fact]
     public async Task A_learners_download_keeps_its_released_fields_and_values()
     {
-        // An empty table shows no fields, so this fills the four that the released database leaves empty.
+        // An empty table shows no fields, so this fills the five that the released database leaves empty.
         await app.Query("""
             UPDATE match_seats SET feedback = '{}';
             UPDATE emails SET account_id = (SELECT min(id) FROM accounts);
             UPDATE mock_sessions SET candidate_id = interviewer_id WHERE candidate_id IS NULL;
             INSERT OR IGNORE INTO mock_papers (session_id, paper, number, text)
                 SELECT id, 'Private', 1, 'A note' FROM mock_sessions;
+            INSERT INTO short_interviews (id, user_id, topic, number, answers, version, changed_at)
+                SELECT id, id, 'replication/quorum', 0, '[]', 1, created_at FROM users LIMIT 1;
             """);
         var entries = new List<string>();
         foreach (var learner in await ListIds("users"))

@@ -108,37 +108,4 @@ public partial class Format9 : Migration
             table: "takes",
             columns: new[] { "user_id", "topic" });
     }
-
-    /// <inheritdoc />
-    protected override void Down(MigrationBuilder migrationBuilder)
-    {
-        migrationBuilder.DropTable(
-            name: "applied_upgrades");
-
-        migrationBuilder.DropTable(
-            name: "chosen_models");
-
-        migrationBuilder.DropTable(
-            name: "takes");
-
-        migrationBuilder.DropColumn(
-            name: "report",
-            table: "short_interviews");
-
-        migrationBuilder.DropColumn(
-            name: "frozen_report",
-            table: "mock_sessions");
-
-        migrationBuilder.DropColumn(
-            name: "frozen_report",
-            table: "live_interviews");
-
-        migrationBuilder.DropColumn(
-            name: "is_email_proven",
-            table: "candidates");
-
-        migrationBuilder.DropColumn(
-            name: "told_group",
-            table: "candidates");
-    }
 }
