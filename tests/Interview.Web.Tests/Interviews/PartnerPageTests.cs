@@ -23,9 +23,10 @@ public sealed class PartnerPageTests
         await using var app = new AppWithPartners { Settings = [("Site:Address", "https://localhost")] };
         var ana = await Seeker(app, "Ana", "UTC", 18);
 
-        var links = (await ana.Page(Home)).QuerySelectorAll("#calendar a");
+        var page = await ana.Page(Home);
 
-        Assert.Equal("Download", Assert.Single(links).TextContent);
+        Assert.Equal("Download", Assert.Single(page.QuerySelectorAll("#calendar .button")).TextContent);
+        Assert.NotNull(page.QuerySelector("#calendar .local-link"));
     }
 
     [Theory]

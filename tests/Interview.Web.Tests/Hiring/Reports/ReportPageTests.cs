@@ -171,7 +171,9 @@ public sealed class ReportPageTests(TeamApp app) : IClassFixture<TeamApp>
         var assessment = await team.Assesses(Choice);
         await team.AddAttempt(assessment, "Some Name", "0");
         using var created = await team.Browser.Submit(assessment, "form:has([name=days])", ("days", "7"));
-        var link = new Uri((await created.Page()).QuerySelector("#report-link")!.GetAttribute("value")!).PathAndQuery;
+        var shown = await created.Page();
+        var link = new Uri(shown.QuerySelector("#report-link")!.GetAttribute("value")!).PathAndQuery;
+        Assert.Contains("work only on this computer", shown.Read("main"), StringComparison.Ordinal);
         var manager = app.CreateClient();
 
         var page = await manager.Page(link);

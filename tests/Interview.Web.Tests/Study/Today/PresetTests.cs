@@ -129,7 +129,9 @@ public sealed class PresetTests(AppWithClock app) : PlanTest(app)
     {
         await Start(7);
 
-        Assert.Equal("Download", Text(Assert.Single((await Browser.Page(Plan)).QuerySelectorAll(".plan-calendar a"))));
+        var buttons = (await Browser.Page(Plan)).QuerySelectorAll(".plan-calendar .button");
+
+        Assert.Equal("Download", Text(Assert.Single(buttons)));
     }
 
     private async Task<string?[]> ListPlannedGuides() =>
