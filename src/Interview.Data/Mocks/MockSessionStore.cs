@@ -45,6 +45,7 @@ internal static class MockSessionStore
             .OrderBy(eventRow => eventRow.Number)
             .Select(eventRow => new MockEvent(eventRow.Number, eventRow.At, eventRow.By, eventRow.Kind, eventRow.Text))
             .ToListAsync(cancel);
+        await RemoveDeletedSwaps(db, events, cancel);
         var session = ToSession(row, role, events);
         var snapshots = await MockSnapshots.Load(db, [row], cancel);
         return session with
@@ -105,6 +106,19 @@ internal static class MockSessionStore
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.LastChange, number));
         await MockSeats.MarkParticipantsChanged(db, db.MockSessions.Where(row => row.Id == id));
         await db.PublishChange(id);
+    }
+
+    /// <summary>A swap whose session was deleted doesn't count, so the participants can swap again.</summary>
+    private static async Task RemoveDeletedSwaps(InterviewDb db, List<MockEvent> events, CancellationToken cancel)
+    {
+        foreach (var swap in events.FindAll(mockEvent => mockEvent.Kind == MockEventKind.Swapped))
+        {
+            var next = Guid.Parse(swap.Text);
+            if (!await db.MockSessions.AnyAsync(row => row.Id == next, cancel))
+            {
+                events.Remove(swap);
+            }
+        }
     }
 
     /// <summary>An update takes the row's lock even if it changes nothing.</summary>

@@ -73,7 +73,7 @@ public sealed class MockSessions(
         var session = await MockSessionStore.Load(db, person, id, cancel);
         if (session is { IsWithFriend: true, HasPartner: false, IsStarted: false })
         {
-            return session with { AwaitsSwappedPartner = await IsNextSession(db, person, id, cancel) };
+            return session with { AwaitsSwappedPartner = await QueryPreviousSession(db, person, id).AnyAsync(cancel) };
         }
 
         if (session is not { IsAlone: true, IsEnded: false })
@@ -193,6 +193,7 @@ public sealed class MockSessions(
 
             await DeletionLog.Add(db, DeletionKind.MockInterview, id, time.GetNow());
             await db.PublishChange(id);
+            await MockSeats.NotifyRooms(db, QueryPreviousSession(db, user, id));
             return MockOutcome.Succeeded;
         }, cancel);
 
@@ -209,13 +210,12 @@ public sealed class MockSessions(
             CreatedAt = now,
         };
 
-    /// <summary>Whether a swap in one of the user's other sessions created this one.</summary>
-    private static Task<bool> IsNextSession(InterviewDb db, Guid user, Guid id, CancellationToken cancel)
+    /// <summary>Queries the user's session in which a swap created this one, if there is one.</summary>
+    private static IQueryable<MockSessionRow> QueryPreviousSession(InterviewDb db, Guid user, Guid id)
     {
         var text = $"{id}";
-        return MockSeats.QueryForUser(db, user)
-            .Join(db.MockEvents, row => row.Id, eventRow => eventRow.SessionId, (_, eventRow) => eventRow)
-            .AnyAsync(eventRow => eventRow.Kind == MockEventKind.Swapped && eventRow.Text == text, cancel);
+        return MockSeats.QueryForUser(db, user).Where(row => db.MockEvents.Any(eventRow =>
+            eventRow.SessionId == row.Id && eventRow.Kind == MockEventKind.Swapped && eventRow.Text == text));
     }
 
     /// <summary>Adds the events, or returns null if the interview has changed since they were computed.</summary>

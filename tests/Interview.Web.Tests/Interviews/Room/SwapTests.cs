@@ -58,6 +58,22 @@ public sealed class SwapTests(App app)
         await _candidate.Act(next, "start");
     }
 
+    [Fact]
+    public async Task After_the_next_turn_is_deleted_both_can_swap_again()
+    {
+        var room = await FinishSession();
+        var deleted = await Swap(_interviewer, room);
+        using var open = await OpenRoom.Follow(_candidate, room);
+
+        using var answer = await _interviewer.Submit(deleted, "form[action$='/delete']");
+
+        Assert.Equal("Swap roles and go again", (await _candidate.Page(room)).Read($"{SwapForm} button"));
+        Assert.True(await open.WaitForChange());
+        var next = await Swap(_candidate, room);
+        Assert.Equal(next, await Swap(_interviewer, room));
+        await _candidate.Act(next, "start");
+    }
+
     private static async Task<string> Swap(HttpClient browser, string room)
     {
         using var answer = await browser.Submit(room, SwapForm);
