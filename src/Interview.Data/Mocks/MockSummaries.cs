@@ -47,6 +47,7 @@ public sealed class MockSummaries(IDbContextFactory<InterviewDb> contexts)
             EndedAt = row.EndedAt,
             Snapshot = snapshots.GetValueOrDefault(row.Session.Id),
             IsGradedWithFriend = row.Session is { InviteKey: not null, MatchId: null, FrozenReport: null },
+            IsFrozen = row.Session.FrozenReport is not null,
         });
         return [.. summaries];
     }

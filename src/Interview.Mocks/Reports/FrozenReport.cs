@@ -11,6 +11,19 @@ public sealed record FrozenReport(string Title, string Headline, ImmutableArray<
     public static FrozenReport Deserialize(string json) =>
         JsonSerializer.Deserialize<FrozenReport>(json, JsonSerializerOptions.Web)!;
 
+    /// <summary>Whether the scores count a point that the candidate graded, according to the points' labels.</summary>
+    public bool IncludesOwnGrades()
+    {
+        var lines = Sections.SelectMany(section => section.Lines).ToList();
+        var gradedByOthers = ListGradedBy("Interviewer").Concat(ListGradedBy("AI"));
+        return ListGradedBy("Self-assessed").Any()
+            || ListGradedBy("Candidate").Except(gradedByOthers, StringComparer.Ordinal).Any();
+
+        IEnumerable<string> ListGradedBy(string grader) => lines
+            .Where(line => line.Label.EndsWith($"({grader})", StringComparison.Ordinal))
+            .Select(line => line.Text);
+    }
+
     /// <summary>Writes the report as JSON, so the members' names are persisted.</summary>
     public string Serialize() => JsonSerializer.Serialize(this, JsonSerializerOptions.Web);
 }

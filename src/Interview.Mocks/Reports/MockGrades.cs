@@ -4,7 +4,8 @@ using Interview.Questions.Mocks;
 
 namespace Interview.Mocks.Reports;
 
-/// <summary>The rubric grades of a mock interview. Each participant's latest grade for a point counts.</summary>
+/// <summary>The rubric grades of a mock interview, with each participant's latest grade for each point.</summary>
+/// <remarks>The score is the interviewer's. The candidate's grades count only if the interviewer gave none.</remarks>
 public sealed class MockGrades
 {
     /// <summary>The grade value for a point that the candidate covered.</summary>
@@ -18,6 +19,7 @@ public sealed class MockGrades
 
     private readonly Dictionary<(MockRole By, MockPlace Point), (bool? IsMet, string Evidence)> _latest = [];
     private bool _isFinishedWithFriend;
+    private bool _isFrozen;
 
     private MockGrades()
     {
@@ -29,6 +31,15 @@ public sealed class MockGrades
     /// </remarks>
     public bool? DefaultGrade =>
         _isFinishedWithFriend && _latest.Values.Any(grade => grade.IsMet is not null) ? false : null;
+
+    /// <summary>Whether the candidate's own grades make up the whole score.</summary>
+    public bool IsSelfAssessed => HasGraded(MockRole.Candidate) && !HasGraded(MockRole.Interviewer);
+
+    /// <summary>Whether the score mixes both participants' grades, which only a frozen report's score can.</summary>
+    public bool IsPartlySelfAssessed => _isFrozen
+        && !IsSelfAssessed
+        && _latest.Keys.Any(key => GetGrade(MockRole.Interviewer, key.Point) is null
+            && GetGrade(MockRole.Candidate, key.Point) is not null);
 
     /// <summary>Reads the grades that make up an interview's score.</summary>
     public static MockGrades Of(MockSession session)
@@ -43,6 +54,7 @@ public sealed class MockGrades
     {
         var grades = Of(events);
         grades._isFinishedWithFriend = summary is { IsGradedWithFriend: true, IsEnded: true };
+        grades._isFrozen = summary.IsFrozen;
         return grades;
     }
 
@@ -79,17 +91,19 @@ public sealed class MockGrades
         from stage in mock.Stages.Index()
         where only is null || stage.Index == only
         from number in Enumerable.Range(0, stage.Item.Rubric.Length)
-        let point = new MockPlace(stage.Index, number)
-        select GetEffectiveGrade(
-            GetGrade(MockRole.Candidate, point), GetGrade(MockRole.Interviewer, point), DefaultGrade));
+        select GetEffectiveGrade(new MockPlace(stage.Index, number)));
 
-    /// <summary>
-    /// Returns the grade that counts: the interviewer's, or else the candidate's own, or else the default.
-    /// </summary>
-    internal static bool? GetEffectiveGrade(bool? candidate, bool? interviewer, bool? defaultGrade) =>
-        interviewer ?? candidate ?? defaultGrade;
+    /// <summary>Returns the grade that counts toward the score, or null if the point doesn't count.</summary>
+    public bool? GetEffectiveGrade(MockPlace point)
+    {
+        var ownGrade = IsSelfAssessed || _isFrozen ? GetGrade(MockRole.Candidate, point) : null;
+        return GetGrade(MockRole.Interviewer, point) ?? ownGrade ?? DefaultGrade;
+    }
 
     /// <summary>Totals the grades, ignoring ungraded points.</summary>
     internal static Tally Sum(IEnumerable<bool?> givenGrades) =>
         Tally.Of(givenGrades.OfType<bool>().Select(isMet => isMet ? 1.0 : 0.0));
+
+    private bool HasGraded(MockRole role) =>
+        _latest.Any(grade => grade.Key.By == role && grade.Value.IsMet is not null);
 }

@@ -34,6 +34,9 @@ public sealed record MockReport(
     public Tally Graded =>
         MockGrades.Sum(Stages.SelectMany(stage => stage.Points).Select(point => point.EffectiveGrade));
 
+    /// <inheritdoc cref="MockGrades.IsSelfAssessed"/>
+    public bool IsSelfAssessed { get; init; }
+
     /// <summary>How many points the rubric has.</summary>
     public int PointCount => Stages.Sum(stage => stage.Points.Length);
 

@@ -22,7 +22,7 @@ public sealed record ReportVerdict(string Headline, string Basis)
         }
 
         var unit = ungraded == 0 ? "points" : "graded points";
-        var headline = $"{FormatScore(graded)} {unit}";
+        var headline = $"{FormatScore(graded)} {unit}{(report.IsSelfAssessed ? ", self-assessed" : "")}";
         var ungradedNote = ungraded switch
         {
             0 => DescribeUnchecked(report),

@@ -46,14 +46,11 @@ public sealed record ReportedPoint(
     string Evidence,
     string? Found)
 {
-    /// <inheritdoc cref="MockGrades.DefaultGrade"/>
-    public bool? DefaultGrade { get; init; }
+    /// <summary>The grade that counts toward the score, or null if the point doesn't count.</summary>
+    public required bool? EffectiveGrade { get; init; }
 
-    /// <summary>The effective grade, or null if the point doesn't count.</summary>
-    public bool? EffectiveGrade => MockGrades.GetEffectiveGrade(Candidate, Interviewer, DefaultGrade);
-
-    /// <summary>Whether the point counts as missed only because no one graded it.</summary>
-    internal bool IsMissedByDefault => this is { Candidate: null, Interviewer: null, DefaultGrade: false };
+    /// <summary>Whether the point counts as missed only because it wasn't checked off.</summary>
+    public bool IsMissedByDefault { get; init; }
 
     /// <summary>One participant's grade.</summary>
     public bool? GetGrade(MockRole role) => role == MockRole.Candidate ? Candidate : Interviewer;

@@ -28,4 +28,7 @@ public sealed record MockSummary(
 
     /// <summary>Whether it's with a friend, and its report is built from its grades, not frozen.</summary>
     public bool IsGradedWithFriend { get; init; }
+
+    /// <summary>Whether its report is stored as plain text.</summary>
+    public bool IsFrozen { get; init; }
 }

@@ -144,7 +144,7 @@ public sealed record StudyGap(DateOnly Day, GapKind Kind, string Subject)
     /// <summary>The gap's zero-based position among the findings of one report.</summary>
     public int Rank { get; init; }
 
-    /// <summary>When a solo mock found it, so that it can join that day's list. Any other gap waits a day.</summary>
+    /// <summary>When a mock found it, so that it can join that day's list. Any other gap waits a day.</summary>
     public DateTimeOffset? FoundAt { get; init; }
 
     /// <summary>Whether the gap is closed by reading a guide rather than by answering aloud.</summary>

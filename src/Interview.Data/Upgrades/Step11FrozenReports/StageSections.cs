@@ -52,7 +52,10 @@ internal sealed class StageSections(OldMock oldMock, MockReview? review)
         _grades.GetGrade(MockRole.Candidate, place),
         _grades.GetGrade(MockRole.Interviewer, place),
         _grades.GetEvidence(MockRole.Interviewer, place),
-        Found: null);
+        Found: null)
+    {
+        EffectiveGrade = _grades.GetGrade(MockRole.Interviewer, place) ?? _grades.GetGrade(MockRole.Candidate, place),
+    };
 
     private FrozenSection Describe(ReportedStage stage, int number)
     {

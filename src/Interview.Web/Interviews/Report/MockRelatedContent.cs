@@ -33,8 +33,4 @@ internal static class MockRelatedContent
 
         static string GetScenarioName(string run) => run.Split('?')[0];
     }
-
-    /// <summary>Returns the slugs of the modules that contain a mock's topics.</summary>
-    public static IEnumerable<string> ListSubjects(MockInterview mock) =>
-        mock.Topics.Select(topic => topic.Split('/')[0]).Distinct(StringComparer.Ordinal);
 }

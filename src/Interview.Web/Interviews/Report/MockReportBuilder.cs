@@ -50,7 +50,11 @@ internal sealed class MockReportBuilder(
         var suggestions = analyses.Get(session, documents).GetSuggestions(state);
         var eventsByStage = GroupByStage(session.Events);
         var grades = MockGrades.Of(session);
-        return new MockReport(mock, session, times.Total, [.. mock.Stages.Select(BuildStage)], documents);
+        var scoredBy = grades.IsSelfAssessed ? MockRole.Candidate : MockRole.Interviewer;
+        return new MockReport(mock, session, times.Total, [.. mock.Stages.Select(BuildStage)], documents)
+        {
+            IsSelfAssessed = grades.IsSelfAssessed,
+        };
 
         ReportedStage BuildStage(MockStage stage, int number) => new(
             stage,
@@ -69,7 +73,8 @@ internal sealed class MockReportBuilder(
             grades.GetEvidence(MockRole.Interviewer, place),
             suggestions[place.Stage][place.Number].Passage)
         {
-            DefaultGrade = grades.DefaultGrade,
+            EffectiveGrade = grades.GetEffectiveGrade(place),
+            IsMissedByDefault = grades.DefaultGrade == false && grades.GetGrade(scoredBy, place) is null,
         };
     }
 

@@ -1,6 +1,7 @@
 using Interview.Data.Sessions;
 using Interview.Data.Visitors;
 using Interview.Practice.Choosing;
+using Interview.Questions;
 using Interview.Web.Library.Bookmarks;
 using Interview.Web.Library.Questions;
 using Interview.Web.Shared;
@@ -20,6 +21,7 @@ internal static class PracticeEndpoints
     {
         routes.MapPost("/practice/start", Start);
         routes.MapPost("/practice/list", StartOnList);
+        routes.MapPost("/practice/topics", StartOnTopics);
     }
 
     private static async Task<IResult> StartOnList(
@@ -48,6 +50,47 @@ internal static class PracticeEndpoints
         var asksConfidence = await learner.GetState() is { Settings.AsksConfidence: true };
         var session = await picker.Start(await context.EnsureVisitor(visitors), options, asksConfidence);
         return TypedResults.LocalRedirect(session is null ? listUrl : $"/quiz/{PracticeSessions.Slug}/{session}");
+    }
+
+    /// <summary>Starts a session that takes turns between some topics, as each topic's own list would ask it.</summary>
+    private static async Task<IResult> StartOnTopics(
+        [FromForm] FormValue[] topic,
+        QuestionBank bank,
+        QuestionListReader lists,
+        VisitorProgress progress,
+        CurrentLearner learner,
+        QuestionPicker picker,
+        VisitorAccounts visitors,
+        HttpContext context)
+    {
+        var slugs = bank.Topics.Select(known => known.Slug)
+            .Intersect(topic.Select(formValue => formValue.Text), StringComparer.Ordinal);
+        List<(int Index, Question Item)> ranked = [];
+        foreach (var slug in slugs)
+        {
+            var list = await lists.Load(lists.Parse($"?topic={Uri.EscapeDataString(slug)}"));
+            ranked.AddRange(list.ChooseToPractice(await progress.Skills).Index());
+        }
+
+        var questions = ranked.OrderBy(entry => entry.Index).Select(entry => entry.Item.Id)
+            .Distinct(StringComparer.Ordinal)
+            .Take(DefaultLength)
+            .ToList();
+        var options = new PracticeOptions(Wish.Best, Math.Max(1, questions.Count), Subjects: [], Kinds: [])
+        {
+            Questions = [.. questions],
+            ReturnUrl = "/practice",
+        };
+        if (questions.Count == 0)
+        {
+            return RedirectToNoQuestions(options);
+        }
+
+        var asksConfidence = await learner.GetState() is { Settings.AsksConfidence: true };
+        var session = await picker.Start(await context.EnsureVisitor(visitors), options, asksConfidence);
+        return session is null
+            ? RedirectToNoQuestions(options)
+            : TypedResults.LocalRedirect($"/quiz/{PracticeSessions.Slug}/{session}");
     }
 
     private static async Task<IResult> Start(

@@ -112,15 +112,20 @@ internal sealed class MockScoreReader(
             return WithAssistant;
         }
 
-        var points = result is null
-            ? MockGrades.Of(mock.Session, grades).ComputeScore(mock.Mock)
-            : new Tally(result.OutOf, result.Points);
+        var given = MockGrades.Of(mock.Session, grades);
+        var points = result is null ? given.ComputeScore(mock.Mock) : new Tally(result.OutOf, result.Points);
         if (points.Count == 0)
         {
             return "Not scored";
         }
 
         var isMostlyGraded = 2 * points.Count > mock.Mock.Stages.Sum(stage => stage.Rubric.Length);
-        return $"{ReportVerdict.FormatScore(points)} {(isMostlyGraded ? "points" : "graded points")}";
+        var score = $"{ReportVerdict.FormatScore(points)} {(isMostlyGraded ? "points" : "graded points")}";
+        if (result is not null || given.IsPartlySelfAssessed)
+        {
+            return $"{score}, partly self-assessed";
+        }
+
+        return given.IsSelfAssessed ? $"{score}, self-assessed" : score;
     }
 }

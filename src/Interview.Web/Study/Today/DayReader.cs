@@ -59,7 +59,7 @@ internal sealed class DayReader(
         var planLog = new PlanLog(plan);
         var today = emptySummary.GetDay(time.GetUtcNow());
         var sessions = await ListEndedMocks(user, cancel);
-        var finished = await LoadFinishedMocks(user, sessions, emptySummary.GetDay, cancel);
+        var finished = await LoadFinishedMocks(user, sessions, emptySummary.GetDay, planLog.FindStart(today), cancel);
         var ownSyllabus = syllabus.WithOwnQuestions(own, bank.FindPreset(plan?.Plan), planLog.Round);
         var goal = ReadChoices(plan, planLog, settings).ToGoal(today) with { Schedule = emptySummary.Schedule };
         var start = new StudyProgress(ownSyllabus, goal);
@@ -132,7 +132,8 @@ internal sealed class DayReader(
         Func<DateTimeOffset, DateOnly> dayOf) =>
     [
         .. planLog.ListActivities(),
-        .. timed.Select(design => new StudyAction(design.Day, StudyActionKind.Timed, design.Mock.Slug)),
+        .. timed.Where(design => design.Mock.IsDesign)
+            .Select(design => new StudyAction(design.Day, StudyActionKind.Timed, design.Mock.Slug)),
         .. sessions.Where(summary => summary.Role == MockRole.Interviewer)
             .Select(summary => new StudyAction(dayOf(summary.CreatedAt), StudyActionKind.ReadDesign, summary.Mock)),
     ];
@@ -141,14 +142,19 @@ internal sealed class DayReader(
         PlanLog planLog, ImmutableArray<TimedDesign> timed, ImmutableArray<Question> own) =>
     [
         .. timed.SelectMany(
-            design => design.Weakest, (design, weak) => new StudyGap(design.Day, GapKind.Stage, weak.Question)),
+            design => design.Weakest,
+            (design, weak) => new StudyGap(design.Day, GapKind.Stage, weak.Question) { FoundAt = design.GradedAt }),
         .. planLog[PlanLog.QuestionAsked]
             .Where(entry => own.Any(question => question.Id == entry.Words[0]))
             .Select(entry => new StudyGap(entry.Date, GapKind.Asked, entry.Words[0])),
     ];
 
     private async Task<FinishedMocks> LoadFinishedMocks(
-        Guid user, ImmutableArray<MockSummary> sessions, Func<DateTimeOffset, DateOnly> dayOf, CancellationToken cancel)
+        Guid user,
+        ImmutableArray<MockSummary> sessions,
+        Func<DateTimeOffset, DateOnly> dayOf,
+        DateTimeOffset? listStartedAt,
+        CancellationToken cancel)
     {
         var asCandidate = sessions.RemoveAll(summary => summary.Role != MockRole.Candidate);
         if (asCandidate.IsEmpty)
@@ -161,10 +167,11 @@ internal sealed class DayReader(
         var oldestFirst = asCandidate.Reverse().ToList();
         var timed = oldestFirst
             .Join(
-                bank.Mocks.Where(mock => mock.IsDesign),
+                bank.Mocks,
                 summary => summary.Mock,
                 mock => mock.Slug,
-                (summary, mock) => TimedDesign.Of(summary, bank.FindMock(summary) ?? mock, grades[summary.Id], dayOf),
+                (summary, mock) =>
+                    TimedDesign.Of(summary, bank.FindMock(summary) ?? mock, grades[summary.Id], dayOf, listStartedAt),
                 StringComparer.Ordinal)
             .OfType<TimedDesign>();
         var reviews = oldestFirst.ConvertAll(summary => (Session: summary, Log: new ReviewLog(grades[summary.Id])));

@@ -162,18 +162,16 @@ internal sealed class DayText(QuestionBank bank, SpokenQuestions spoken)
             return advice.Why;
         }
 
-        var points = day.Timed.SelectMany(design => design.Weakest)
-            .Where(stage => stage.Question == gap.Subject)
-            .Select(stage => stage.Points)
-            .LastOrDefault();
-        if (points is null)
+        var mock = day.Timed.LastOrDefault(design => design.Weakest.Any(stage => stage.Question == gap.Subject));
+        if (mock is null)
         {
             return "Say it once more.";
         }
 
+        var points = mock.Weakest.First(stage => stage.Question == gap.Subject).Points;
         var missed = points.Count - points.Sum;
-        return $"In your mock, you missed {missed} of {Numbers.Pluralize(points.Count, "point")} here. "
-            + "Say it once more.";
+        var source = mock.IsSelfAssessed ? "By your own grades" : "In your mock";
+        return $"{source}, you missed {missed} of {Numbers.Pluralize(points.Count, "point")} here. Say it once more.";
     }
 
     private Lookup GetLookup(DayItem item) => bank.Lookups.First(lookup => lookup.Slug == item.Subjects[0]);

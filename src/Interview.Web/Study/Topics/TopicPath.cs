@@ -124,7 +124,7 @@ internal sealed class TopicPath(
         var note = take switch
         {
             null => $"{Format(LessonStep.Explain)}, aloud",
-            { Held: true, IsPassed: false } => $"You said {take.Said} of {take.Points} points",
+            { Held: true, IsPassed: false } => $"You checked off {take.Said} of {take.Points} points",
             _ => TakeText.FormatVerdict(take),
         };
         return new TopicStep(StepKind.Explain, ExplainUrls.Get(outline.Slug), note, CanExplain)

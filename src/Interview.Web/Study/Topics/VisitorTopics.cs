@@ -60,7 +60,7 @@ internal sealed class VisitorTopics(
         var take = path.Status!.LastTake!;
         if (take.Held == true)
         {
-            return $"Your decision held, but you said {take.Said} of {take.Points} points.";
+            return $"Your decision held, but you checked off {take.Said} of {take.Points} points.";
         }
 
         var isYesterday = take.Day.AddDays(1) == TimeText.ToStudyDay(time.GetUtcNow());

@@ -1,5 +1,9 @@
+using Interview.Data.Sessions;
+using Interview.Questions;
+using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Interviews.Room;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Interviews.Report;
 
@@ -24,6 +28,65 @@ public sealed class FriendReportTests(App app)
         Assert.Equal("1 of 15 points", (await _friend.Page($"{room}/report")).Read("h1"));
         Assert.Equal("1 of 15 points", (await app.CreateClient().Page(await Share(room))).Read("h1"));
         Assert.Contains("1 of 15 points", await ReadProgress(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_candidates_own_grades_leave_the_interviewers_score_as_it_is()
+    {
+        var room = await FinishWithOnePoint();
+
+        using var graded = await _candidate.Send($"{room}/mark", ("point", "0.1"), ("mark", "met"));
+
+        var shared = await app.CreateClient().Page(await Share(room));
+        Assert.Equal("1 of 15 points", (await _candidate.Page($"{room}/report")).Read("h1"));
+        Assert.Equal("1 of 15 points", shared.Read("h1"));
+        Assert.Equal("1 of 3", shared.Read(".scores span"));
+        Assert.Equal(
+            ["Candidate: met", "Interviewer: not checked"],
+            shared.QuerySelectorAll("#clarify li:nth-child(2) .mark").Select(mark => mark.TextContent));
+        Assert.Contains("1 of 15 points", await ReadProgress(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_score_that_only_the_candidate_gave_says_so_everywhere()
+    {
+        const string Score = "1 of 15 points, self-assessed";
+        var room = await _candidate.StartWith(_friend);
+        using var ended = await _friend.Send($"{room}/act", ("act", "end"));
+
+        using var graded = await _candidate.Send($"{room}/mark", ("point", "0.1"), ("mark", "met"));
+
+        Assert.Equal(Score, (await _candidate.Page($"{room}/report")).Read("h1"));
+        Assert.Equal(Score, (await app.CreateClient().Page(await Share(room))).Read("h1"));
+        Assert.Contains(Score, await ReadProgress(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Practice_these_topics_asks_about_each_of_the_mocks_topics_and_no_others()
+    {
+        var room = await FinishWithOnePoint();
+
+        using var started = await _candidate.Submit($"{room}/report", ".next form");
+
+        var url = started.Target()!;
+        var bank = app.Services.GetRequiredService<QuestionBank>();
+        var session = await app.Services.GetRequiredService<QuizSessions>()
+            .Find(await app.FindOwner(url), Guid.Parse(url.Split('/')[^1]), TestContext.Current.CancellationToken);
+        Assert.Equal(
+            bank.Mocks.Single(mock => mock.Slug == Rehearsal.Slug).Topics.ToHashSet(StringComparer.Ordinal),
+            session!.Wishes!.Questions.Select(id => bank.Find(id)!.Topic).ToHashSet(StringComparer.Ordinal));
+    }
+
+    [Theory, InlineData(Rehearsal.Slug), InlineData("network-partition")]
+    public async Task The_weakest_steps_are_on_Today_at_once(string mock)
+    {
+        await FinishWithOnePoint(mock);
+
+        var item = (await _candidate.Page("/")).QuerySelector($".day [value^='StillOpen:'][value*='{mock}']");
+
+        Assert.NotNull(item);
+        using var opened = await _candidate.Send("/today/open", ("item", item.GetAttribute("value")!));
+        Assert.NotNull((await _candidate.Page(opened.Target()!)).QuerySelector(".question-page"));
     }
 
     [Fact]
@@ -57,6 +120,18 @@ public sealed class FriendReportTests(App app)
         Assert.NotNull(page.QuerySelector(".fix"));
         page.QuerySelectorAll(Quotations).ToList().ForEach(quotation => quotation.Remove());
         Assert.DoesNotMatch(@"\b[Yy]our?\b", page.Read("main"));
+    }
+
+    private async Task<string> FinishWithOnePoint(string mock = Rehearsal.Slug)
+    {
+        using var created = await _candidate.Submit(
+            $"/mock/{mock}", "main form[action='/mock/start']", ("partner", "candidate"));
+        var room = created.Target()!;
+        using var joined = await _friend.Submit(await _candidate.Invitation(room), "main form");
+        await _friend.Act(room, "start");
+        await _friend.Act(room, "mark", ("place", "0.0"), ("mark", "met"));
+        using var ended = await _friend.Send($"{room}/act", ("act", "end"));
+        return room;
     }
 
     private async Task<string> Share(string room)

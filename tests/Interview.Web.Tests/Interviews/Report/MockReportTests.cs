@@ -38,9 +38,10 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
         }
 
         var page = await _candidate.Page(report);
-        Assert.Equal("3 of 4 points", Headline(page));
+        Assert.Equal("3 of 4 points, self-assessed", Headline(page));
         Assert.Equal("Weakest: Explain (0 of 1).", page.QuerySelector(".report-head .lead")!.TextContent);
-        Assert.Equal("replication", page.QuerySelector(".next form [name=module]")!.GetAttribute("value"));
+        Assert.StartsWith(
+            "replication/", page.QuerySelector(".next [name=topic]")!.GetAttribute("value"), StringComparison.Ordinal);
         Assert.NotNull(page.QuerySelector(".next a[href^='/scenarios/quorum?n=3&w=1&r=1']"));
     }
 
@@ -139,7 +140,7 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
 
         var page = await stranger.Page(address);
 
-        Assert.Equal("1 of 1 graded points", Headline(page));
+        Assert.Equal("1 of 1 graded points, self-assessed", Headline(page));
         Assert.Equal("noindex", page.QuerySelector("head meta[name=robots]")!.GetAttribute("content"));
         Assert.Empty(page.QuerySelectorAll(".mock-report form, #share"));
         using var withdrawn = await _candidate.Submit(report, "#share form", ("shared", "off"));

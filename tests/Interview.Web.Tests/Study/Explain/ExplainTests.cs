@@ -110,6 +110,8 @@ public sealed class ExplainTests(AppWithClock app) : PlanTest(app)
         var result = await Browser.Page(await Browser.Finish(take, points: 4));
 
         Assert.Equal(["It held", "0 of 4 points"], result.QuerySelectorAll(".take-result b").Select(Text));
+        var topic = await Browser.Page(Url.Replace("/explain/", "/guides/", StringComparison.Ordinal));
+        Assert.Contains("You checked off 0 of 4 points", topic.Read("main"), StringComparison.Ordinal);
     }
 
     [Fact]
