@@ -39,17 +39,17 @@ public sealed class AccountMerges(ITransactionRunner transactions, SignIns signI
             }
 
             var both = await db.Accounts.Where(row => row.Id == to || row.Id == from).ToDictionaryAsync(row => row.Id);
-            await MoveRowsAndDelete(db, both[from], both[to]);
+            var now = time.GetNow();
+            await MoveRowsAndDelete(db, both[from], both[to], now);
             await CopyMissingData(db, both[from], both[to]);
             await UserActions.SignOut(db, to);
-            var now = time.GetNow();
             await UserActions.WriteAuditEntry(db, UserAction.Merge, account: to, by: to, now);
             await MergeLog.AddFormerId(db, to, from, now);
             return AccountOutcome.Succeeded;
         }, cancel);
 
     /// <summary>Moves the rows of the account being merged away, then deletes it.</summary>
-    private static async Task MoveRowsAndDelete(InterviewDb db, Account other, Account kept)
+    private static async Task MoveRowsAndDelete(InterviewDb db, Account other, Account kept, DateTimeOffset now)
     {
         var from = other.Id;
         var to = kept.Id;
@@ -63,7 +63,7 @@ public sealed class AccountMerges(ITransactionRunner transactions, SignIns signI
         await db.UserActions.Where(row => row.By == from)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.By, to));
         await MemberMerge.Move(db, from, to);
-        await LearnerMerge.MoveRows(db, from, to);
+        await LearnerMerge.MoveRows(db, from, to, now);
         await db.Accounts.Where(row => row.Id == from).ExecuteDeleteAsync();
         await db.Users.Where(row => row.Id == from).ExecuteDeleteAsync();
     }

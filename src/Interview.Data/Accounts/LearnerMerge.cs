@@ -26,17 +26,16 @@ internal static class LearnerMerge
             return;
         }
 
-        await MoveRows(db, visitor, account);
+        await MoveRows(db, visitor, account, now);
         await db.Users.Where(user => user.Id == visitor).ExecuteDeleteAsync();
         await MergeLog.AddFormerId(db, account, visitor, now);
     }
 
     /// <summary>Reassigns all of a learner's rows to an account.</summary>
-    public static async Task MoveRows(InterviewDb db, Guid visitor, Guid account)
+    public static async Task MoveRows(InterviewDb db, Guid visitor, Guid account, DateTimeOffset now)
     {
         await AnswerRevision.Update(db, account);
-        await PlanMerge.Combine(db, visitor, account);
-        await CopyUpcomingInterview(db, visitor, account);
+        await PlanMerge.Combine(db, visitor, account, now);
         await SavedItemStore.Merge(db, visitor, account);
         await FormDrafts.Merge(db, visitor, account);
         await InvitationStore.ReplaceVisitor(db, visitor, account);
@@ -50,22 +49,5 @@ internal static class LearnerMerge
 
         await ShortMocks.Renumber(db, account);
         await Takes.Recount(db, account);
-    }
-
-    /// <summary>Copies the visitor's upcoming interview to an account that has none.</summary>
-    private static async Task CopyUpcomingInterview(InterviewDb db, Guid visitor, Guid account)
-    {
-        var visitorRow = await db.Settings.SingleOrDefaultAsync(row => row.UserId == visitor);
-        if (visitorRow?.Settings.InterviewOn is not { } date)
-        {
-            return;
-        }
-
-        var level = visitorRow.Settings.Level;
-        await db.Settings
-            .Where(row => row.UserId == account && row.Settings.InterviewOn == null)
-            .ExecuteUpdateAsync(rows => rows
-                .SetProperty(row => row.Settings.InterviewOn, date)
-                .SetProperty(row => row.Settings.Level, level));
     }
 }

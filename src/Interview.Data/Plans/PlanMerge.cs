@@ -1,42 +1,114 @@
+using System.Collections.Immutable;
+using System.Globalization;
 using Interview.Data.Model;
+using Interview.Data.Preferences;
+using Interview.Practice.Coaching;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Plans;
 
-/// <summary>Merges a visitor's study plan with an account's.</summary>
+/// <summary>Merges a visitor's study plan and interview dates with an account's.</summary>
 internal static class PlanMerge
 {
-    /// <summary>
-    /// The first words of the tick keys that hold a plan's settings. They would contradict the other plan's settings.
-    /// </summary>
-    private static readonly string[] SettingVerbs = ["round", "paused", "less", "began"];
+    private const string InterviewVerb = "interview";
 
     /// <summary>
-    /// Keeps the account's plan, unless it's stopped and the visitor's isn't. The plan that stays gets the work that
-    /// was done in the other one, and the account's calendar.
+    /// The first words of the entries that record work: the activities, and an interview's questions and outcome. All
+    /// other entries, such as days off and the end of a day, belong to one plan's schedule.
     /// </summary>
-    public static async Task Combine(InterviewDb db, Guid visitor, Guid account)
+    private static readonly ImmutableArray<string> WorkVerbs =
+        [.. Enum.GetNames<StudyActionKind>().Where(name => name != nameof(StudyActionKind.Ended)), "asked", "went"];
+
+    /// <summary>
+    /// Keeps the account's plan, unless only the visitor follows a plan that they made. The plan that stays gets the
+    /// work that was done in the other one, and the account's calendar. The visitor's interviews are taken over only
+    /// if the account has none ahead.
+    /// </summary>
+    public static async Task Combine(InterviewDb db, Guid visitor, Guid account, DateTimeOffset now)
     {
-        var kept = await db.StudyPlans.SingleOrDefaultAsync(row => row.UserId == account);
-        var replaced = await db.StudyPlans.SingleOrDefaultAsync(row => row.UserId == visitor);
-        if (kept is null || replaced is null)
+        var accountPlan = await db.StudyPlans.SingleOrDefaultAsync(row => row.UserId == account);
+        var visitorPlan = await db.StudyPlans.SingleOrDefaultAsync(row => row.UserId == visitor);
+        var timeZone = TimeZones.Find(accountPlan?.TimeZone) ?? TimeZoneInfo.Utc;
+        var today = DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(now, timeZone).DateTime);
+        var hasInterviewAhead = ListInterviewDates(accountPlan).Any(date => date >= today)
+            || await db.Settings.AnyAsync(row => row.UserId == account && row.Settings.InterviewOn >= today);
+        if (!hasInterviewAhead)
+        {
+            await CopyInterview(db, visitor, account, today);
+        }
+
+        if (visitorPlan is null)
         {
             return;
         }
 
-        var calendarKey = kept.CalendarKey;
-        if (kept.IsStopped && !replaced.IsStopped)
+        var keepsAccountPlan = accountPlan is not null && !YieldsTo(accountPlan, visitorPlan, hasInterviewAhead);
+        var kept = keepsAccountPlan ? accountPlan! : visitorPlan;
+        var replaced = keepsAccountPlan ? visitorPlan : accountPlan;
+        var work = replaced?.Ticks.Where(entry => WorkVerbs.Contains(GetVerb(entry.Key))) ?? [];
+        var interviews = ListInterviews(accountPlan);
+        if (!hasInterviewAhead)
         {
-            (kept, replaced) = (replaced, kept);
+            interviews = interviews.Concat(ListInterviews(visitorPlan));
         }
 
-        var completedTasks = replaced.Ticks
-            .Where(entry => !kept.Ticks.ContainsKey(entry.Key))
-            .Where(entry => !SettingVerbs.Contains(entry.Key.Split(' ')[0], StringComparer.Ordinal));
-        var ticks = kept.Ticks.AddRange(completedTasks);
-        await db.StudyPlans.Where(row => row.UserId == replaced.UserId).ExecuteDeleteAsync();
+        var entries = kept.Ticks.Where(entry => GetVerb(entry.Key) != InterviewVerb).Concat(work).Concat(interviews);
+        var ticks = kept.Ticks.Clear().AddRange(entries.DistinctBy(entry => entry.Key, StringComparer.Ordinal));
+        var calendarKey = (accountPlan ?? visitorPlan).CalendarKey;
+        if (replaced is not null)
+        {
+            await db.StudyPlans.Where(row => row.UserId == replaced.UserId).ExecuteDeleteAsync();
+        }
+
         await db.StudyPlans.Where(row => row.UserId == kept.UserId).ExecuteUpdateAsync(rows => rows
             .SetProperty(row => row.Ticks, ticks)
             .SetProperty(row => row.CalendarKey, calendarKey));
     }
+
+    private static bool YieldsTo(StudyPlanRow accountPlan, StudyPlanRow visitorPlan, bool hasInterviewAhead)
+    {
+        if (visitorPlan.IsStopped)
+        {
+            return false;
+        }
+
+        return accountPlan.IsStopped || (IsDefault(accountPlan) && !hasInterviewAhead && !IsDefault(visitorPlan));
+    }
+
+    /// <summary>Whether the app started the plan by itself, when the learner opened an item on Today.</summary>
+    private static bool IsDefault(StudyPlanRow plan) => plan is { Plan: FollowedPlans.CoachSlug, Minutes: null };
+
+    /// <summary>Copies the visitor's next interview, and their level if the account hasn't chosen one.</summary>
+    private static async Task CopyInterview(InterviewDb db, Guid visitor, Guid account, DateOnly today)
+    {
+        var visitorRow = await db.Settings.SingleOrDefaultAsync(row => row.UserId == visitor);
+        if (visitorRow?.Settings.InterviewOn is not { } date)
+        {
+            return;
+        }
+
+        var level = visitorRow.Settings.Level;
+        var isAhead = date >= today;
+        await db.Settings
+            .Where(row => row.UserId == account && (isAhead || row.Settings.InterviewOn == null))
+            .ExecuteUpdateAsync(rows => rows
+                .SetProperty(row => row.Settings.InterviewOn, date)
+                .SetProperty(row => row.Settings.Level, row => row.Settings.Level ?? level));
+    }
+
+    private static IEnumerable<KeyValuePair<string, DateTimeOffset>> ListInterviews(StudyPlanRow? plan) =>
+        plan?.Ticks.Where(entry => GetVerb(entry.Key) == InterviewVerb) ?? [];
+
+    private static IEnumerable<DateOnly> ListInterviewDates(StudyPlanRow? plan)
+    {
+        foreach (var entry in ListInterviews(plan))
+        {
+            if (DateOnly.TryParse(entry.Key[InterviewVerb.Length..], CultureInfo.InvariantCulture, out var date))
+            {
+                yield return date;
+            }
+        }
+    }
+
+    private static string GetVerb(string entry) => entry.Split(' ')[0];
 }

@@ -106,7 +106,7 @@ public abstract class AnswerProjectionTests(Database database)
         var late = new OfflineAttempt(Guid.NewGuid(), null, TimeSpan.FromDays(9));
         await database.Cards.AnswerOffline(visitor.User, SelfGraded.Ask("projected/q0"), new("1"), late, Cancel);
         await using var db = database.Context();
-        await LearnerMerge.MoveRows(db, visitor.User, learner.User);
+        await LearnerMerge.MoveRows(db, visitor.User, learner.User, database.Clock.GetUtcNow());
         return learner.With(visitor.Session);
     }
 

@@ -84,7 +84,8 @@ public abstract class LearnerRevisionTests(Database database)
 
         await AssertEachChanges(
             user,
-            () => database.Transactions.Run(db => LearnerMerge.MoveRows(db, visitor.User, user), Cancel),
+            () => database.Transactions.Run(
+                db => LearnerMerge.MoveRows(db, visitor.User, user, database.Clock.GetUtcNow()), Cancel),
             () => database.Data.Delete(state.Candidate, Cancel),
             () => database.Data.Delete(user, Cancel));
     }

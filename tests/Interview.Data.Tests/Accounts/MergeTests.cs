@@ -1,3 +1,4 @@
+using Interview.Data.Plans;
 using Interview.Data.Preferences;
 using Interview.Data.Sessions;
 using Interview.Data.Tests.Databases;
@@ -10,6 +11,8 @@ namespace Interview.Data.Tests.Accounts;
 
 public abstract class MergeTests(Database database)
 {
+    private DateOnly Today => DateOnly.FromDateTime(database.Clock.GetUtcNow().UtcDateTime);
+
     [Fact]
     public async Task Registering_keeps_what_the_visitor_did_where_it_is()
     {
@@ -149,6 +152,82 @@ public abstract class MergeTests(Database database)
     }
 
     [Fact]
+    public async Task The_account_keeps_its_interviews_and_its_schedule_and_gets_the_visitors_work()
+    {
+        var owner = await TestTeam.Account(database);
+        var visitor = await database.Visitors.Create(Learner.Cancel);
+        await MakePlan(owner, minutes: 60, daysLeft: 20);
+        await MakePlan(visitor, minutes: 30, daysLeft: 5);
+        string[] work = [$"Read {Today:O} a/b", $"asked {Today:O} own/1", $"went {Today:O} well"];
+        string[] schedule = [$"Ended {Today:O}", $"off {Today:O}", $"started {Today:O}"];
+        await database.Plans.UpdateCompleted(visitor, [.. work, .. schedule], _ => false, Learner.Cancel);
+
+        await database.SignIn(owner, visitor);
+
+        var plan = await database.Plans.FindLatest(owner, Learner.Cancel);
+        Assert.Equal(
+            work.Append($"interview {Today.AddDays(20):O}").Order(StringComparer.Ordinal),
+            plan!.Ticks.Keys.Order(StringComparer.Ordinal));
+        Assert.Equal(Today.AddDays(20), (await database.Settings.Get(owner, Learner.Cancel)).InterviewOn);
+    }
+
+    [Fact]
+    public async Task An_account_whose_interview_is_over_gets_the_visitors_and_keeps_its_level()
+    {
+        var owner = await TestTeam.Account(database);
+        var visitor = await database.Visitors.Create(Learner.Cancel);
+        await MakePlan(owner, minutes: 60, daysLeft: -3, InterviewLevel.Staff);
+        await MakePlan(visitor, minutes: 30, daysLeft: 5, InterviewLevel.Mid);
+
+        await database.SignIn(owner, visitor);
+
+        var settings = await database.Settings.Get(owner, Learner.Cancel);
+        Assert.Equal((Today.AddDays(5), InterviewLevel.Staff), (settings.InterviewOn, settings.Level));
+    }
+
+    [Fact]
+    public async Task The_visitors_interview_leaves_the_accounts_level_as_it_is()
+    {
+        var owner = await TestTeam.Account(database);
+        var visitor = await database.Visitors.Create(Learner.Cancel);
+        await database.Settings.Save(owner, new LearnerSettings { Level = InterviewLevel.Staff }, Learner.Cancel);
+        await MakePlan(visitor, minutes: 30, daysLeft: 5, InterviewLevel.Mid);
+
+        await database.SignIn(owner, visitor);
+
+        Assert.Equal(InterviewLevel.Staff, (await database.Settings.Get(owner, Learner.Cancel)).Level);
+    }
+
+    [Fact]
+    public async Task A_plan_that_the_visitor_made_replaces_the_accounts_default_plan()
+    {
+        var owner = await TestTeam.Account(database);
+        var visitor = await database.Visitors.Create(Learner.Cancel);
+        await MakePlan(owner, minutes: null, daysLeft: null);
+        await MakePlan(visitor, minutes: 30, daysLeft: 5);
+
+        await database.SignIn(owner, visitor);
+
+        Assert.Equal(30, (await database.Plans.FindLatest(owner, Learner.Cancel))!.Minutes);
+    }
+
+    [Fact]
+    public async Task Starting_over_ends_only_the_latest_of_two_attempts_that_were_merged()
+    {
+        var owner = await Learner.StartPractice(database);
+        await database.Register(owner.User);
+        database.Clock.Advance(TimeSpan.FromMinutes(1));
+        var visitor = await Learner.StartPractice(database);
+        await database.SignIn(owner.User, visitor.User);
+
+        await database.Sessions.Start(
+            owner.User, Learner.FourQuestions(database), QuizMode.Exam, asksConfidence: false, Learner.Cancel);
+
+        Assert.NotNull((await database.Sessions.Find(owner.User, visitor.Session, Learner.Cancel))!.FinishedAt);
+        Assert.Null((await owner.GetSession()).FinishedAt);
+    }
+
+    [Fact]
     public async Task Two_sign_ins_at_once_count_nothing_twice()
     {
         var owner = await Learner.StartPractice(database);
@@ -209,6 +288,19 @@ public abstract class MergeTests(Database database)
         var results = await Task.WhenAll(learners.Select(it => database.Register(it.User, address)));
 
         Assert.Equal("DuplicateEmail", Assert.Single(Assert.Single(results, it => !it.Succeeded).Errors).Code);
+    }
+
+    private async Task MakePlan(Guid user, int? minutes, int? daysLeft, InterviewLevel? level = null)
+    {
+        var dates = new StudyDates(Today.AddDays(-10), Weekdays.All);
+        await database.Plans.Follow(user, FollowedPlans.CoachSlug, dates, minutes, "UTC", Learner.Cancel);
+        if (daysLeft is { } days)
+        {
+            var date = Today.AddDays(days);
+            var settings = new LearnerSettings { InterviewOn = date, Level = level };
+            await database.Settings.Save(user, settings, Learner.Cancel);
+            await database.Plans.SetCompleted(user, $"interview {date:O}", isDone: true, Learner.Cancel);
+        }
     }
 
     private async Task<int> Answers(Guid user)

@@ -14,6 +14,7 @@ namespace Interview.Web.Accounts.Merging;
 /// </summary>
 internal sealed class AccountMerge(
     AccountMerges merges,
+    IFinishedDayKeeper finishedDay,
     UserDirectory users,
     UserManager<Account> accounts,
     AccountSignIn signIn,
@@ -76,7 +77,8 @@ internal sealed class AccountMerge(
             return false;
         }
 
-        var outcome = await merges.Merge(GetSignIn(kept), GetSignIn(other));
+        var outcome = await finishedDay.Merge(
+            account, other.GetVisitorId(), () => merges.Merge(GetSignIn(kept), GetSignIn(other)));
         if (outcome != AccountOutcome.Succeeded)
         {
             return false;

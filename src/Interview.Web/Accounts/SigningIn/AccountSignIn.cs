@@ -24,6 +24,7 @@ namespace Interview.Web.Accounts.SigningIn;
 internal sealed class AccountSignIn : SignInManager<Account>
 {
     private readonly SignIns _signIns;
+    private readonly IFinishedDayKeeper _finishedDay;
     private readonly SavedSettings _settings;
     private readonly CookieValidator _cookieValidator;
     private readonly KnownBrowser _browser;
@@ -44,6 +45,7 @@ internal sealed class AccountSignIn : SignInManager<Account>
         IAuthenticationSchemeProvider schemes,
         IUserConfirmation<Account> confirmation,
         SignIns signIns,
+        IFinishedDayKeeper finishedDay,
         SavedSettings settings,
         CookieValidator cookieValidator,
         KnownBrowser browser,
@@ -57,6 +59,7 @@ internal sealed class AccountSignIn : SignInManager<Account>
         : base(accounts, context, claims, options, logger, schemes, confirmation)
     {
         _signIns = signIns;
+        _finishedDay = finishedDay;
         _settings = settings;
         _cookieValidator = cookieValidator;
         _browser = browser;
@@ -127,7 +130,10 @@ internal sealed class AccountSignIn : SignInManager<Account>
         var previousUserId = Context.User.GetVisitorId();
         var hasBothFactors = HasBothFactors(user, [.. additionalClaims]);
         var browser = BrowserName.Describe(Context.Request.Headers.UserAgent.ToString());
-        var signIn = await _signIns.Begin(user.Id, previousUserId, Context.User.GetSignInId(), browser);
+        var signIn = await _finishedDay.Merge(
+            user.Id,
+            previousUserId,
+            () => _signIns.Begin(user.Id, previousUserId, Context.User.GetSignInId(), browser));
         var login = await GetExternalLoginInfoAsync();
         if (login is not null)
         {

@@ -1,5 +1,6 @@
 using Interview.Data.Preferences;
 using Interview.Data.Visitors;
+using Interview.Web.Accounts.Merging;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Mvc;
 
@@ -17,6 +18,7 @@ internal static class HistoryEndpoints
         [FromForm] string? page,
         LocalInstallation installation,
         VisitorHistories histories,
+        IFinishedDayKeeper finishedDay,
         SavedSettings settings,
         CookieValidator cookies,
         HttpContext context)
@@ -27,7 +29,7 @@ internal static class HistoryEndpoints
         }
 
         var current = context.User.GetVisitorId();
-        var hasContinued = await histories.Continue(history, current);
+        var hasContinued = await finishedDay.Merge(history, current, () => histories.Continue(history, current));
         if (hasContinued)
         {
             cookies.Invalidate(current);

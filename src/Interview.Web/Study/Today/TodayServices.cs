@@ -1,3 +1,4 @@
+using Interview.Web.Accounts.Merging;
 using Interview.Web.Library.Speaking;
 using Interview.Web.Shared.Content;
 using Interview.Web.Study.InterviewDay;
@@ -18,6 +19,7 @@ internal static class TodayServices
             .AddPerBank<DayItemUrls>()
             .AddPerBank<DayCache>()
             .AddSingleton<PlanLogWriter>()
+            .AddScoped<IFinishedDayKeeper, FinishedDayKeeper>()
             .AddPerBank<DayNavigator>()
             .AddPerBank<InterviewPlanEndpoints>()
             .AddPerBank<DebriefQuestions>();

@@ -1,10 +1,11 @@
 using System.Globalization;
+using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Interviews.Solo;
 
 namespace Interview.Web.Tests.Study.Today;
 
-/// <summary>What a quiz or a mock may do to today's list.</summary>
+/// <summary>What a quiz, a mock, or a sign-in may do to today's list.</summary>
 public sealed class FinishedDayTests(AppWithClock app) : PlanTest(app)
 {
     [Fact]
@@ -23,6 +24,28 @@ public sealed class FinishedDayTests(AppWithClock app) : PlanTest(app)
 
         await FailMock();
         Assert.Equal("Day 1 is done", (await Home()).Read("h1"));
+    }
+
+    [Fact]
+    public async Task Signing_in_from_a_browser_with_a_quiz_and_a_plan_keeps_the_accounts_date_and_finished_day()
+    {
+        var other = App.CreateClient();
+        var quiz = await other.StartQuiz(mode: "exam");
+        await (await Student.FindOwner(App, quiz)).TakeExam(quiz, wrong: 20);
+        using var planned = await other.Submit(Plan, $"form[action='{Plan}/start']", ("date", In(4)));
+        App.Pass(TimeSpan.FromMinutes(5));
+        var student = await Start(10);
+        var email = await Browser.Register();
+        await Send("/", "form.less", ("minutes", "20"));
+        await Learn(student);
+        Assert.Equal("Day 1 is done", (await Home()).Read("h1"));
+
+        using var signedIn = await other.SignIn(email);
+
+        var home = await other.Page("/");
+        Assert.Multiple(
+            () => Assert.Contains("in 10 days", home.Read(".when"), StringComparison.Ordinal),
+            () => Assert.Equal("Day 1 is done", home.Read("h1")));
     }
 
     [Theory, InlineData(true), InlineData(false)]
