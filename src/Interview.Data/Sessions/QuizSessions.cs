@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Interview.Data.Code;
 using Interview.Data.Hiring.Assessing;
 using Interview.Data.Model;
@@ -48,9 +49,10 @@ public sealed class QuizSessions(
     public Task<Guid?> FindRunning(Guid user, string quiz, CancellationToken cancel = default) =>
         _reader.FindRunning(user, quiz, cancel);
 
-    /// <summary>Returns the running session that a learner most recently answered or started, or null.</summary>
-    public Task<Session?> FindLatestRunning(Guid user, CancellationToken cancel = default) =>
-        _reader.FindLatestRunning(user, cancel);
+    /// <summary>Lists all of a learner's running quizzes and exams, and their latest practice session.</summary>
+    /// <returns>The timed sessions by deadline, and then the others, most recently answered or started first.</returns>
+    public Task<ImmutableArray<Session>> ListRunning(Guid user, CancellationToken cancel = default) =>
+        _reader.ListRunning(user, cancel);
 
     /// <summary>Validates and commits an answer, and returns the outcome.</summary>
     /// <param name="submission">The unvalidated submission.</param>

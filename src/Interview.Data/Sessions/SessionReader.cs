@@ -71,22 +71,37 @@ internal sealed class SessionReader(
             .FirstOrDefaultAsync(cancel);
     }
 
-    /// <summary>Finds the open session that the learner most recently answered or started, or returns null.</summary>
-    public async Task<Session?> FindLatestRunning(Guid user, CancellationToken cancel)
+    /// <inheritdoc cref="QuizSessions.ListRunning"/>
+    public async Task<ImmutableArray<Session>> ListRunning(Guid user, CancellationToken cancel)
     {
-        var id = await FindLatestRunningId(user, cancel);
-        return id is null ? null : await Find(user, id.Value, cancel);
+        var sessions = ImmutableArray.CreateBuilder<Session>();
+        foreach (var id in await ListRunningIds(user, cancel))
+        {
+            if (await Find(user, id, cancel) is { } session)
+            {
+                sessions.Add(session);
+            }
+        }
+
+        return sessions.DrainToImmutable();
     }
 
-    private async Task<Guid?> FindLatestRunningId(Guid user, CancellationToken cancel)
+    private async Task<List<Guid>> ListRunningIds(Guid user, CancellationToken cancel)
     {
         await using var db = await contexts.CreateDbContextAsync(cancel);
-        return await db.Sessions.WhereRunning(user, time.GetNow())
+        var running = await db.Sessions.WhereRunning(user, time.GetNow())
             .OrderByDescending(session => db.Attempts
                 .Where(attempt => attempt.SessionId == session.Id)
                 .Max(attempt => (DateTimeOffset?)attempt.At) ?? session.StartedAt)
-            .Select(session => (Guid?)session.Id)
-            .FirstOrDefaultAsync(cancel);
+            .Select(session => new { session.Id, session.Quiz, session.Deadline })
+            .ToListAsync(cancel);
+        var latestPractice = running.Find(session => session.Quiz == PracticeSessions.Slug);
+        return
+        [
+            .. running.Where(session => session.Quiz != PracticeSessions.Slug || session.Id == latestPractice?.Id)
+                .OrderBy(session => session.Deadline ?? DateTimeOffset.MaxValue)
+                .Select(session => session.Id),
+        ];
     }
 
     private static SessionItem ToSessionItem(QuizMode mode, SessionItemRow item, Question snapshot, AttemptRow[] tries)

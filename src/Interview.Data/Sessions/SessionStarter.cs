@@ -10,7 +10,8 @@ namespace Interview.Data.Sessions;
 /// <summary>Creates sessions and snapshots their questions.</summary>
 internal sealed class SessionStarter(ITransactionRunner transactions, TimeProvider time)
 {
-    /// <summary>Starts a session of a whole quiz, and ends the learner's running session of that quiz.</summary>
+    /// <summary>Starts a session of a whole quiz, and ends the learner's latest running session of it.</summary>
+    /// <remarks>A learner can have several after signing in, but they're only asked about the latest one.</remarks>
     public Task<Guid> Start(Guid user, Quiz quiz, QuizMode mode, bool asksConfidence, CancellationToken cancel)
     {
         var now = time.GetNow();
@@ -33,7 +34,11 @@ internal sealed class SessionStarter(ITransactionRunner transactions, TimeProvid
             });
         return transactions.RunForLearner(user, async db =>
         {
-            await db.Sessions.WhereRunning(user, now).Where(row => row.Quiz == quiz.Slug)
+            var latest = db.Sessions.WhereRunning(user, now).Where(row => row.Quiz == quiz.Slug)
+                .OrderByDescending(row => row.StartedAt)
+                .Select(row => row.Id)
+                .Take(1);
+            await db.Sessions.Where(row => latest.Contains(row.Id))
                 .ExecuteUpdateAsync(rows => rows
                     .SetProperty(row => row.FinishedAt, now)
                     .SetProperty(row => row.Deadline, (DateTimeOffset?)null));

@@ -20,7 +20,7 @@ public abstract class SessionScoreTests(Database database)
         await first.Finishes();
         Assert.Equal(second.Session, await Latest());
 
-        async Task<Guid?> Latest() => (await database.Sessions.FindLatestRunning(first.User, Learner.Cancel))?.Id;
+        async Task<Guid?> Latest() => (await database.Sessions.ListRunning(first.User, Learner.Cancel))[0].Id;
     }
 
     [Fact]

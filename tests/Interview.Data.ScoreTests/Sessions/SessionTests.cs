@@ -177,11 +177,11 @@ public abstract class SessionTests(Database database)
             older.User, Learner.FourQuestions(database), QuizMode.Exam, false, Learner.Cancel);
 
         Assert.Equal(newer, await database.Sessions.FindRunning(older.User, "four", Learner.Cancel));
-        Assert.Equal(newer, (await database.Sessions.FindLatestRunning(older.User, Learner.Cancel))?.Id);
+        Assert.Equal(newer, (await database.Sessions.ListRunning(older.User, Learner.Cancel))[0].Id);
         Assert.Null(await database.Sessions.FindRunning(older.User, "five", Learner.Cancel));
         database.Clock.Advance(TimeSpan.FromMinutes(30));
         Assert.Null(await database.Sessions.FindRunning(older.User, "four", Learner.Cancel));
-        Assert.Null(await database.Sessions.FindLatestRunning(older.User, Learner.Cancel));
+        Assert.Empty(await database.Sessions.ListRunning(older.User, Learner.Cancel));
     }
 
     [Theory, InlineData(QuizMode.Practice), InlineData(QuizMode.Exam)]
@@ -192,7 +192,7 @@ public abstract class SessionTests(Database database)
 
         await older.With(await Start(older, "four")).Finishes();
 
-        Assert.Null(await database.Sessions.FindLatestRunning(older.User, Learner.Cancel));
+        Assert.Empty(await database.Sessions.ListRunning(older.User, Learner.Cancel));
         await older.Answers(1, "1"); // from its tab, which is still open
         Assert.Equal(1, (await older.GetSession()).Answered);
     }

@@ -75,12 +75,12 @@ public sealed partial class QueryPlanTests : IAsyncDisposable, IObserver<KeyValu
         await database.Sessions.MoveTo(learner.User, learner.Session, 1, Learner.Cancel);
         await database.Sessions.Flag(learner.User, learner.Session, 1, true, Learner.Cancel);
         await database.Sessions.FindRunning(learner.User, "four", Learner.Cancel);
-        await database.Sessions.FindLatestRunning(learner.User, Learner.Cancel);
+        await database.Sessions.ListRunning(learner.User, Learner.Cancel);
         await learner.Finishes();
         await learner.Finishes();
         database.Bank.Remove((await learner.GetSession()).Items[1].Question.Id);
         await learner.GetSession();
-        await database.Sessions.FindLatestRunning(learner.User, Learner.Cancel);
+        await database.Sessions.ListRunning(learner.User, Learner.Cancel);
         await database.FirstRuns.ListScores("four", ["a/b"], Learner.Cancel);
         await database.Log.ListForUser(learner.User, Learner.Cancel);
         await database.Log.ListSeeds(learner.User, "a/b", Learner.Cancel);

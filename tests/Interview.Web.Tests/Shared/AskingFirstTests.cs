@@ -23,6 +23,20 @@ public sealed class AskingFirstTests(App app, TeamApp teamApp) : IClassFixture<A
     }
 
     [Theory]
+    [InlineData("distributed-systems-30", "Take it timed")]
+    [InlineData("distributed-systems-30", "Start over")]
+    [InlineData("exam", "Start over")]
+    public async Task Starting_a_quiz_again_asks_before_it_ends_the_attempt_in_progress(string quiz, string button)
+    {
+        var browser = app.CreateClient();
+        await browser.StartQuiz(quiz);
+
+        var question = ReadQuestion(await browser.Page($"/quiz/{quiz}"), button);
+
+        Assert.Contains("You've answered 0 of 30 questions", question, StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("Replace the public link")]
     [InlineData("Close the public link")]
     public async Task Turning_off_a_public_link_asks_first(string button)

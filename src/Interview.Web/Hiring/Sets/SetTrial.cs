@@ -13,6 +13,13 @@ internal sealed class SetTrial(QuestionSets sets, QuizSessions sessions)
     /// <summary>The route for a trial session's name, which redirects to the set.</summary>
     public const string Route = $"/quiz/{Slug}-{{team:guid}}-{{set:guid}}";
 
+    /// <summary>Returns the URL of the member's trial of a set that's still running, or null.</summary>
+    public async Task<string?> FindRunning(Guid user, Guid team, Guid set)
+    {
+        var slug = TrialRuns.GetQuizSlug(team, set);
+        return await sessions.FindRunning(user, slug) is { } session ? $"/quiz/{slug}/{session}" : null;
+    }
+
     /// <summary>Starts a trial of a set's draft. Returns its URL, or null if the draft has errors.</summary>
     public async Task<string?> Start(Guid user, Guid team, Guid set)
     {

@@ -59,5 +59,5 @@ public sealed partial class QuizPage
         }
     }
 
-    private string? GetButtonClass(bool isSuggested) => isSuggested && _running is null ? "primary" : null;
+    private static string? GetButtonClass(bool isSuggested) => isSuggested ? "primary" : null;
 }

@@ -190,7 +190,7 @@ public abstract class AssessmentTests(Database database)
         var attempt = await Attempt.Start(database, (await team.Invites(assessment)).Key);
 
         Assert.Null(await database.Sessions.Find(attempt.Browser, attempt.Seat.Session, Learner.Cancel));
-        Assert.Null(await database.Sessions.FindLatestRunning(attempt.Browser, Learner.Cancel));
+        Assert.Empty(await database.Sessions.ListRunning(attempt.Browser, Learner.Cancel));
     }
 
     [Fact]

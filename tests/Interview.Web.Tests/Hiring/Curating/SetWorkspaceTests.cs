@@ -65,6 +65,19 @@ public sealed class SetWorkspaceTests(SmallApp app)
     }
 
     [Fact]
+    public async Task Trying_a_set_again_asks_before_it_ends_the_attempt_in_progress()
+    {
+        await using var set = await Workspace.Open(app, Overlap);
+        await set.Press("Try it as a candidate");
+        var sessions = await app.Count("sessions");
+
+        await set.OpenDialog("Try it as a candidate");
+        await set.CloseDialog("Continue");
+
+        Assert.Equal(sessions, await app.Count("sessions"));
+    }
+
+    [Fact]
     public async Task A_removed_row_comes_back_with_its_points()
     {
         await using var set = await Workspace.Open(app, Overlap, Own);

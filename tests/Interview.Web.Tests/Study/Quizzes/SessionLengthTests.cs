@@ -37,8 +37,8 @@ public sealed class SessionLengthTests(AppWithClock app) : IClassFixture<AppWith
         {
             labels.Add(SessionText.FormatPosition(run.Session, run.Index));
             await Settle(run, () => moves[random.Next(moves.Length)]);
-            var running = await Sessions.FindLatestRunning(user, Cancel);
-            Assert.Equal((Math.Min(labels.Count, length), length), (running!.Answered, running.Length));
+            var running = Assert.Single(await Sessions.ListRunning(user, Cancel));
+            Assert.Equal((Math.Min(labels.Count, length), length), (running.Answered, running.Length));
             await run.Proceed(run.Index, revealed: true);
         }
 
@@ -62,7 +62,7 @@ public sealed class SessionLengthTests(AppWithClock app) : IClassFixture<AppWith
             $"UPDATE session_items SET reason = 'You missed this one.' WHERE lower(session_id) = '{id}' AND place = 2");
         var run = await Open(user, id);
         Assert.Equal("Question 3 of 3", SessionText.FormatPosition(run.Session, run.Index));
-        Assert.Equal(3, (await Sessions.FindLatestRunning(user, Cancel))!.Length);
+        Assert.Equal(3, (await Sessions.ListRunning(user, Cancel))[0].Length);
 
         await Reveal(run, count: 2);
 

@@ -142,6 +142,25 @@ public sealed partial class SetActions
 
     private async Task StartTrial()
     {
+        if (await Trial.FindRunning(Context.User, Context.Team.Id, Context.Set.Id) is { } running)
+        {
+            var startsOver = await Dialogs.ShowMessageBoxAsync(
+                "End your current attempt?",
+                "You're already trying this set. Starting over ends that attempt, and uses your latest edits.",
+                yesText: "Start over",
+                noText: "Continue that attempt",
+                cancelText: "Cancel");
+            if (startsOver == false)
+            {
+                Navigation.NavigateTo(running, forceLoad: true);
+            }
+
+            if (startsOver != true)
+            {
+                return;
+            }
+        }
+
         if (await Trial.Start(Context.User, Context.Team.Id, Context.Set.Id) is { } url)
         {
             Navigation.NavigateTo(url, forceLoad: true);
