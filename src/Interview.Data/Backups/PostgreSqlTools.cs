@@ -36,7 +36,7 @@ internal sealed class PostgreSqlTools(PostgreSqlServer server)
             if (process.ExitCode != 0)
             {
                 throw new DatabaseUnavailableException(
-                    $"{program} failed, and {server} is unchanged: {(await errors).Trim().ReplaceLineEndings(" ")}");
+                    $"{program} failed, and {server} is unchanged: {Explain(await errors)}");
             }
         }
         finally
@@ -44,6 +44,18 @@ internal sealed class PostgreSqlTools(PostgreSqlServer server)
             // It's still running if its output wasn't read to the end.
             process.Kill();
         }
+    }
+
+    private static string Explain(string errors)
+    {
+        var reason = errors.Trim().ReplaceLineEndings(" ");
+        if (!reason.Contains("unsupported version", StringComparison.Ordinal))
+        {
+            return reason;
+        }
+
+        return $"{reason}. A later version of pg_dump wrote this backup. Restore it with the release that made it, "
+            + "or install that version of PostgreSQL's client programs.";
     }
 
     private static Process Start(string program, IEnumerable<string> arguments, Dictionary<string, string?> variables)

@@ -109,6 +109,23 @@ public sealed class PostgreSqlBackupTests(PostgreSqlDatabase database, OwnServer
         Assert.StartsWith("pg_restore failed", refusal.Message, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_backup_from_a_later_client_is_refused_with_what_to_do()
+    {
+        // The header is "PGDMP", and then the major and minor version of the file's format.
+        const int MinorVersionOffset = 6;
+        await DatabaseBackup.Write(await database.Options(), Copy, Learner.Cancel);
+        var bytes = await File.ReadAllBytesAsync(Copy, Learner.Cancel);
+        bytes[MinorVersionOffset] = 99;
+        await File.WriteAllBytesAsync(Copy, bytes, Learner.Cancel);
+        var target = new DatabaseOptions(DatabaseProvider.PostgreSQL, await server.CreateDatabase());
+
+        var refusal = await Assert.ThrowsAsync<DatabaseUnavailableException>(
+            () => DatabaseBackup.Restore(target, Copy, Learner.Cancel));
+
+        Assert.Contains("Restore it with the release that made it", refusal.Message, StringComparison.Ordinal);
+    }
+
     /// <summary>Creates a role and its database as the manual does, and returns the connection string.</summary>
     private async Task<string> CreateOwnedDatabase()
     {
