@@ -23,6 +23,20 @@ public sealed class ReleaseVersionTests
     }
 
     [Fact]
+    public void Each_release_in_the_changelog_starts_with_what_to_do_when_you_upgrade()
+    {
+        var paragraphs = File.ReadAllText(Path.Combine(Repository.Root, "content", "docs", "changelog.md"))
+            .ReplaceLineEndings("\n")
+            .Split("\n\n");
+        var starts = Releases.Skip(1).Select(release => $"Commit {release[1]}").Append("Not released yet.");
+
+        Assert.All(starts, start => Assert.StartsWith(
+            "**When you upgrade:**",
+            paragraphs.SkipWhile(text => !text.StartsWith(start, StringComparison.Ordinal)).ElementAtOrDefault(1),
+            StringComparison.Ordinal));
+    }
+
+    [Fact]
     public void Every_released_data_format_has_a_recorded_database()
     {
         var recorded = Repository.Files("tests/Interview.Data.Tests/Formats", "*.sqlite");
