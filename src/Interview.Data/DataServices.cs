@@ -215,11 +215,11 @@ public static class DataServices
 
     private static void AddIntegrations(IServiceCollection services) => services
         .AddSingleton<ApiKeys>()
+        .AddSingleton<EmailEncryption>()
         .AddSingleton<EmailQueue>()
         .AddSingleton<IdempotentInvitations>()
         .AddSingleton<InvitationCopies>()
         .AddSingleton<CandidateReminders>()
-        .AddSingleton<EarlierDeadlines>()
         .AddSingleton<DecisionMessages>()
         .AddSingleton<NotificationPreferences>()
         .AddSingleton<NotificationDigests>()

@@ -31,8 +31,8 @@ public sealed class DeletionLogTests
         "EmailQueue.cs", "IdempotentInvitations.cs", "MatchUpkeep.cs", "NotificationDigests.cs", "SignIns.cs",
         "SiteStates.cs", "WebhookEvents.cs", "WriteCheck.cs",
 
-        // These cancel queued emails, and a restore drops any that the old database no longer has.
-        "CorrectedAddresses.cs", "EarlierDeadlines.cs",
+        // This cancels queued emails, and a restore drops any that the old database no longer has.
+        "CorrectedAddresses.cs",
 
         // These are part of a restore.
         "CredentialRevocations.cs", "DeletedRows.cs", "RevocationReplay.cs", "TeamRevocations.cs",

@@ -4,7 +4,7 @@ namespace Interview.Data.Emails;
 /// <param name="Address">The recipient's email address.</param>
 /// <param name="Text">The message body.</param>
 /// <param name="Unsubscribe">The one-click unsubscribe URL, if any.</param>
-public sealed record Email(string Address, string Subject, string Text, Uri? Unsubscribe = null)
+public sealed record Email(string Address, string Subject, string Text, Uri? Unsubscribe = null) : EmailContent
 {
     /// <summary>Where replies go, or null for the sender.</summary>
     public string? ReplyTo { get; init; }
@@ -15,8 +15,3 @@ public sealed record Email(string Address, string Subject, string Text, Uri? Uns
     /// <summary>Labels for the URLs in the body, or null if it has none. The first is shown as a button.</summary>
     public IReadOnlyList<EmailLink>? Links { get; init; }
 }
-
-/// <summary>An email that has been dequeued for sending.</summary>
-/// <param name="Id">The email's ID, which is stable across retries.</param>
-/// <param name="Email">The email; null where it has expired, or the key that encrypted it is gone.</param>
-public sealed record DueEmail(Guid Id, Email? Email);

@@ -1,20 +1,23 @@
 using System.Collections.Immutable;
-using System.Security.Cryptography;
-using System.Text.Json;
+using Interview.Data.Hiring;
 using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Messages;
 using Interview.Data.Model;
 using Interview.Data.Writing;
-using Microsoft.AspNetCore.DataProtection;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Emails;
 
 /// <summary>The email outbox. Each email reaches the mail server at least once, is rejected, or expires.</summary>
+/// <remarks>
+/// The queue keeps what an email is about, and <see cref="Take"/> loads the facts. So an email that waited for the mail
+/// server says what's true when it leaves, and one that has nothing left to say is canceled.
+/// </remarks>
 public sealed class EmailQueue(
     ITransactionRunner transactions,
     IDbContextFactory<InterviewDb> contexts,
     TimeProvider time,
-    IDataProtectionProvider protection)
+    EmailEncryption encryption)
 {
     /// <summary>The maximum time for which delivery is retried (RFC 5321, 4.5.4.1).</summary>
     public static readonly TimeSpan MaxLifetime = TimeSpan.FromDays(4);
@@ -25,18 +28,16 @@ public sealed class EmailQueue(
     /// <summary>The delay in minutes after each failed attempt. The last one repeats.</summary>
     private static readonly ImmutableArray<int> RetryDelaysMinutes = [1, 5, 15, 30];
 
-    private readonly IDataProtector _protector = protection.CreateProtector("emails");
-
-    /// <summary>Queues an email for sending.</summary>
+    /// <summary>Queues a finished email, whose facts can't change.</summary>
     /// <param name="account">The account whose deletion also deletes the email, or null if there's none yet.</param>
     /// <param name="lifetime">How long the email stays useful, such as the lifetime of its link.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task Add(Email email, Guid? account, TimeSpan lifetime, CancellationToken cancel = default)
     {
-        var encrypted = Protect(email);
+        var encrypted = encryption.Protect(email);
         return transactions.Run(db =>
         {
-            db.Emails.Add(CreateRow(encrypted, time.GetNow(), lifetime, account));
+            db.Emails.Add(EmailRow.ForText(encrypted, account, time.GetNow(), lifetime));
             return db.SaveChangesAsync();
         }, cancel);
     }
@@ -45,7 +46,7 @@ public sealed class EmailQueue(
     /// <remarks>It takes as long as a real write, so that response times don't reveal who has an account.</remarks>
     public Task SimulateAdd(CancellationToken cancel = default) => transactions.Run(async db =>
     {
-        var row = CreateRow([], time.GetNow(), TimeSpan.Zero);
+        var row = EmailRow.ForText([], account: null, time.GetNow(), TimeSpan.Zero);
         db.Emails.Add(row);
         await db.SaveChangesAsync();
         return await db.Emails.Where(emailRow => emailRow.Id == row.Id).ExecuteDeleteAsync();
@@ -68,11 +69,17 @@ public sealed class EmailQueue(
                         .SetProperty(row => row.DueAt, now + Lease)
                         .SetProperty(row => row.Tries, next.Tries + 1)),
                 cancel);
-            if (taken == 1)
+            if (taken == 0)
             {
-                var email = next.ExpiresAt > now ? Unprotect<Email>(next.Locked) : null;
-                return new DueEmail(next.Id, email);
+                continue;
             }
+
+            if (await new EmailContentLoader(db, encryption, now).Load(next) is { } email)
+            {
+                return email;
+            }
+
+            await Cancel(next.Id, cancel);
         }
 
         return null;
@@ -80,25 +87,60 @@ public sealed class EmailQueue(
 
     /// <summary>Records a send attempt's outcome. A delayed email is rescheduled; any other is deleted.</summary>
     public Task RecordOutcome(
-        Guid email, EmailState state, CancellationToken cancel = default) => transactions.Run(async db =>
+        DueEmail email, EmailState state, CancellationToken cancel = default) => transactions.Run(async db =>
     {
-        var emailQuery = db.Emails.Where(row => row.Id == email);
-        var invited = QueryRecipient(db, emailQuery.Where(row => row.Later == null));
-        await InvitationStore.Apply(db, invited, time.GetNow(), invitation => invitation.RecordEmail(state));
+        var now = time.GetNow();
+        var emailQuery = db.Emails.Where(row => row.Id == email.Id);
+        await RecordInvitationState(db, emailQuery, state, now);
         var aboutTest = emailQuery.Where(row => row.Later == FollowUpEmailKind.Decision && row.InterviewId == null);
         await InvitationStore.SetDecisionEmailState(QueryRecipient(db, aboutTest), state);
         await db.LiveInterviews.Where(interview => emailQuery.Select(row => row.InterviewId).Contains(interview.Id))
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DecisionEmailState, state));
         if (state != EmailState.Delayed)
         {
-            return await emailQuery.ExecuteDeleteAsync();
+            await Delete(db, emailQuery, state == EmailState.Sent ? GetStatedFacts(email.Content) : null, now);
+            return;
         }
 
         var tries = await emailQuery.Select(row => row.Tries).SingleOrDefaultAsync();
         var delayIndex = Math.Clamp(tries, 1, RetryDelaysMinutes.Length) - 1;
-        var dueAt = time.GetNow().AddMinutes(RetryDelaysMinutes[delayIndex]);
-        return await emailQuery.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DueAt, dueAt));
+        var dueAt = now.AddMinutes(RetryDelaysMinutes[delayIndex]);
+        await emailQuery.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DueAt, dueAt));
     }, cancel);
+
+    /// <summary>Deletes an email that has nothing left to say, and records that its recipient wasn't told.</summary>
+    public Task Cancel(Guid email, CancellationToken cancel = default) => transactions.Run(async db =>
+    {
+        var now = time.GetNow();
+        var emailQuery = db.Emails.Where(row => row.Id == email);
+        if (await emailQuery.SingleOrDefaultAsync() is not { } canceled)
+        {
+            return;
+        }
+
+        if (canceled.Later == FollowUpEmailKind.Decision)
+        {
+            await DecisionMessageWriter.Cancel(db, canceled, now);
+            return;
+        }
+
+        await RecordInvitationState(db, emailQuery, EmailState.GivenUp, now);
+        var pending = canceled.Details is null ? null : PendingEmail.Deserialize(canceled.Details);
+        if (pending is PendingReminder)
+        {
+            await InvitationStore.AwaitReminder(QueryRecipient(db, emailQuery));
+        }
+
+        await Delete(db, emailQuery, (pending as PendingChange)?.Before, now);
+    }, cancel);
+
+    /// <summary>Queues an email to an account, in place of the same one if that's still waiting.</summary>
+    internal static async Task Replace(InterviewDb db, EmailRow email)
+    {
+        await db.Emails.Where(row => row.AccountId == email.AccountId && row.Details == email.Details)
+            .ExecuteDeleteAsync();
+        db.Emails.Add(email);
+    }
 
     /// <summary>
     /// Queries emails with a failed attempt. An email whose first attempt is still in progress is excluded, because its
@@ -117,46 +159,42 @@ public sealed class EmailQueue(
                 candidateRow => candidateRow.Id == row.CandidateId && candidateRow.BrowserId == browser))
         .ExecuteDeleteAsync();
 
-    internal static EmailRow CreateRow(
-        byte[] encrypted,
-        DateTimeOffset now,
-        TimeSpan lifetime,
-        Guid? account = null,
-        Guid? candidate = null,
-        FollowUpEmailKind? later = null) =>
-        new()
-        {
-            Id = Guid.CreateVersion7(now),
-            AccountId = account,
-            CandidateId = candidate,
-            Later = later,
-            Locked = encrypted,
-            DueAt = now,
-            ExpiresAt = now + lifetime,
-        };
-
-    /// <summary>Encrypts an email. Don't call it in a transaction: it may have to write a new key first.</summary>
-    internal byte[] Protect(Email email) => _protector.Protect(JsonSerializer.SerializeToUtf8Bytes(email));
-
-    /// <summary>Encrypts a link's secret for later emails. Don't call it in a transaction.</summary>
-    internal byte[] ProtectKey(string key) => _protector.Protect(JsonSerializer.SerializeToUtf8Bytes(key));
-
-    /// <summary>Decrypts a link's secret. Returns null if there is none or the encryption key is gone.</summary>
-    internal string? UnprotectKey(byte[]? encrypted) => encrypted is null ? null : Unprotect<string>(encrypted);
-
     private static IQueryable<CandidateRow> QueryRecipient(InterviewDb db, IQueryable<EmailRow> email) =>
         db.Candidates.Where(candidate => email.Select(row => row.CandidateId).Contains(candidate.Id));
 
-    private T? Unprotect<T>(byte[] encrypted)
-        where T : class
+    private static InvitationFacts? GetStatedFacts(EmailContent? content) => content switch
     {
-        try
+        InvitationEmail invitation => invitation.To.Facts,
+        ReminderEmail reminder => reminder.To.Facts,
+        InvitationChange change => change.To.Facts,
+        _ => null,
+    };
+
+    private static Task<TeamResult<Invitation>> RecordInvitationState(
+        InterviewDb db, IQueryable<EmailRow> email, EmailState state, DateTimeOffset now) =>
+        InvitationStore.Apply(
+            db,
+            QueryRecipient(db, email.Where(row => row.Later == null)),
+            now,
+            invitation => invitation.RecordEmail(state));
+
+    /// <summary>Deletes an email, and queues a correction if it leaves a candidate with outdated facts.</summary>
+    /// <param name="known">What they know about their invitation afterward, if the email was about that.</param>
+    private static async Task Delete(
+        InterviewDb db, IQueryable<EmailRow> email, InvitationFacts? known, DateTimeOffset now)
+    {
+        if (known is null)
         {
-            return JsonSerializer.Deserialize<T>(_protector.Unprotect(encrypted));
+            await email.ExecuteDeleteAsync();
+            return;
         }
-        catch (CryptographicException)
+
+        await InvitationStore.Lock(QueryRecipient(db, email));
+        var candidate = await email.Select(row => row.CandidateId).SingleOrDefaultAsync();
+        await email.ExecuteDeleteAsync();
+        if (candidate is not null)
         {
-            return null;
+            await InvitationChanges.CorrectIfOutdated(db, candidate.Value, known, now);
         }
     }
 }

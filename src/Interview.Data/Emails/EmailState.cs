@@ -15,7 +15,7 @@ public enum EmailState
     /// <summary>The mail server rejected the email permanently.</summary>
     Refused,
 
-    /// <summary>The email expired, its address was corrected, or a restore dropped it.</summary>
+    /// <summary>The email expired or was out of date, its address was corrected, or a restore dropped it.</summary>
     GivenUp,
 
     /// <summary>No email goes to the address, usually because no mail server is configured.</summary>

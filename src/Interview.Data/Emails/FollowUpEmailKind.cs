@@ -8,4 +8,7 @@ internal enum FollowUpEmailKind
 
     /// <summary>The team's decision about the candidate.</summary>
     Decision,
+
+    /// <summary>A new deadline, or another change to what the invitation said.</summary>
+    Change,
 }

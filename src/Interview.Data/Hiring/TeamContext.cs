@@ -63,6 +63,17 @@ internal sealed record TeamContext(InterviewDb Db, Guid User, Guid TeamId, TeamR
             Affected = details.Affected,
         });
 
+    /// <summary>Returns a context for the app's own work on a candidate, or null if they're gone.</summary>
+    internal static async Task<TeamContext?> FindForCandidate(InterviewDb db, Guid candidate, DateTimeOffset now)
+    {
+        var team = await (
+            from row in db.Candidates
+            where row.Id == candidate
+            join assessment in db.Assessments on row.AssessmentId equals assessment.Id
+            select (Guid?)assessment.TeamId).SingleOrDefaultAsync();
+        return team is null ? null : new TeamContext(db, Guid.Empty, team.Value, TeamRole.Viewer, now);
+    }
+
     /// <summary>Locks the team, blocking membership changes until the transaction ends.</summary>
     internal static Task Lock(InterviewDb db, Guid teamId) => db.Teams
         .Where(row => row.Id == teamId)

@@ -19,7 +19,10 @@ internal sealed record EmailRow
     /// <summary>The kind of follow-up email to a candidate, or null for an invitation.</summary>
     public FollowUpEmailKind? Later { get; init; }
 
-    /// <summary>The recipient, subject, and body, encrypted because links can open an account or assessment.</summary>
+    /// <summary>The <see cref="PendingEmail"/> as JSON, or null if the other columns say enough.</summary>
+    public string? Details { get; init; }
+
+    /// <summary>A finished <see cref="Email"/> or an invited member's link, encrypted. Otherwise it's empty.</summary>
     public required byte[] Locked { get; init; }
 
     /// <summary>The time of the next send attempt.</summary>
@@ -30,4 +33,23 @@ internal sealed record EmailRow
 
     /// <summary>The number of send attempts.</summary>
     public int Tries { get; init; }
+
+    /// <summary>Creates the row of an email whose text is finished.</summary>
+    public static EmailRow ForText(byte[] encrypted, Guid? account, DateTimeOffset now, TimeSpan lifetime) =>
+        Create(now, lifetime) with { AccountId = account, Locked = encrypted };
+
+    public static EmailRow ForAccount(Guid account, PendingEmail pending, DateTimeOffset now, TimeSpan lifetime) =>
+        Create(now, lifetime) with { AccountId = account, Details = pending.Serialize() };
+
+    public static EmailRow ForCandidate(
+        Guid candidate, FollowUpEmailKind? later, DateTimeOffset now, PendingEmail? pending = null) =>
+        Create(now, EmailQueue.MaxLifetime) with
+        {
+            CandidateId = candidate,
+            Later = later,
+            Details = pending?.Serialize(),
+        };
+
+    private static EmailRow Create(DateTimeOffset now, TimeSpan lifetime) =>
+        new() { Id = Guid.CreateVersion7(now), Locked = [], DueAt = now, ExpiresAt = now + lifetime };
 }

@@ -1,5 +1,6 @@
 using Interview.Data.Backups;
 using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Messages;
 using Interview.Data.Mocks;
 using Interview.Data.Model;
 using Interview.Data.Writing;
@@ -88,7 +89,11 @@ public sealed class SiteHeartbeat(
         var ids = running.Select(session => (Guid?)session.Id);
         var affected =
             db.Candidates.Where(row => ids.Contains(row.SessionId) || (row.Deadline > start && row.Deadline <= end));
-        await InvitationStore.Apply(db, affected, end, invitation => invitation.CompensateForOutage(outage));
+        await InvitationChanges.Apply(
+            db,
+            affected,
+            end,
+            () => InvitationStore.Apply(db, affected, end, invitation => invitation.CompensateForOutage(outage)));
         await MockOutages.Compensate(db, start, end);
 
         var exams = running.Where(row => !db.Candidates.Any(candidate => candidate.SessionId == row.Id));

@@ -1,3 +1,4 @@
+using Interview.Data.Emails;
 using Interview.Mocks.Sessions;
 
 namespace Interview.Data.Partners;
@@ -7,7 +8,7 @@ namespace Interview.Data.Partners;
 /// <param name="TimeZone">The recipient's time zone.</param>
 /// <param name="News">The kind of notification.</param>
 public sealed record MatchNotification(
-    Guid User, string Email, string TimeZone, MatchEmailKind News, MatchSummary Match)
+    Guid User, string Email, string TimeZone, MatchEmailKind News, MatchSummary Match) : EmailContent
 {
     /// <summary>The partner's level.</summary>
     public InterviewLevel PartnerLevel { get; init; }

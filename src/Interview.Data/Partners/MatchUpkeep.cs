@@ -7,7 +7,7 @@ using Microsoft.Extensions.Logging;
 namespace Interview.Data.Partners;
 
 /// <summary>Performs background maintenance of matches.</summary>
-public sealed class MatchUpkeep(MatchStore store, EmailQueue emails, ILogger<MatchUpkeep> log)
+public sealed class MatchUpkeep(MatchStore store, ILogger<MatchUpkeep> log)
 {
     /// <summary>
     /// Ends overdue and disallowed matches, requests confirmations, reveals feedback that has waited a day, and deletes
@@ -38,15 +38,14 @@ public sealed class MatchUpkeep(MatchStore store, EmailQueue emails, ILogger<Mat
     }
 
     /// <summary>Queues an email for each pending notification, exactly once across all nodes.</summary>
-    /// <param name="write">Writes the email, or returns null to drop the notification.</param>
     /// <param name="cancel">Cancels the remaining notifications, which stay pending.</param>
-    public async Task SendNotifications(Func<MatchNotification, Email?> write, CancellationToken cancel = default)
+    public async Task EnqueueNotifications(CancellationToken cancel = default)
     {
         var pending = await store.Read(
             context => context.Db.MatchSeats.Where(seat => seat.News != null).ToListAsync(cancel), cancel);
         foreach (var seat in pending)
         {
-            await WorkItem.Run(log, seat.MatchId, () => Notify(seat.UserId, seat.MatchId, write, cancel), cancel);
+            await WorkItem.Run(log, seat.MatchId, () => Notify(seat.UserId, seat.MatchId, cancel), cancel);
         }
     }
 
@@ -68,57 +67,22 @@ public sealed class MatchUpkeep(MatchStore store, EmailQueue emails, ILogger<Mat
             }
         }, cancel);
 
-    private async Task Notify(Guid user, Guid match, Func<MatchNotification, Email?> write, CancellationToken cancel)
+    private Task Notify(Guid user, Guid match, CancellationToken cancel) => store.Update(async context =>
     {
-        var emailData =
-            await store.Read(
-                async context => await LoadEmailData(context, await context.FindSeat(user, match)), cancel);
-        var email = emailData is null ? null : write(emailData);
-        var encrypted = email is null ? null : emails.Protect(email);
-        await store.Update(async context =>
+        // Another node may have queued it.
+        if (await context.FindSeat(user, match) is not { News: { } news } seat)
         {
-            // Another node may have sent it, or the match may have changed since the email was written.
-            var seat = await context.FindSeat(user, match);
-            if (seat is null || await LoadEmailData(context, seat) != emailData)
-            {
-                return;
-            }
-
-            seat.News = null;
-            var lifetime = seat.Match.StartsAt - context.Now;
-            if (encrypted is not null && lifetime > TimeSpan.Zero)
-            {
-                context.Db.Emails.Add(EmailQueue.CreateRow(encrypted, context.Now, lifetime, user));
-            }
-        }, cancel);
-    }
-
-    /// <summary>Loads a notification's data, or returns null if none is pending or the user can't be emailed.</summary>
-    private static async Task<MatchNotification?> LoadEmailData(MatchContext context, MatchSeatRow? seat)
-    {
-        if (seat?.News is not { } news)
-        {
-            return null;
+            return;
         }
 
-        var user = seat.UserId;
-        var recipient = await (
-            from account in context.Db.Accounts
-            where account.Id == user && account.EmailConfirmed && account.BlockedAt == null
-            join partner in context.Db.Partners on account.Id equals partner.UserId
-            select new { account.Email, partner.TimeZone }).SingleOrDefaultAsync();
-        if (recipient?.Email is null)
+        seat.News = null;
+        var lifetime = seat.Match.StartsAt - context.Now;
+        if (context.Options.SendsEmails && lifetime > TimeSpan.Zero)
         {
-            return null;
+            await EmailQueue.Replace(
+                context.Db, EmailRow.ForAccount(user, new PendingMatch(match, news), context.Now, lifetime));
         }
-
-        return new MatchNotification(
-            user, recipient.Email, recipient.TimeZone, news, MatchSummary.Of(seat, context.Now))
-        {
-            PartnerLevel = seat.Other?.Level ?? seat.Level,
-            MustConfirm = seat.MustConfirm,
-        };
-    }
+    }, cancel);
 
     private static async Task<(List<Guid> Due, HashSet<Guid> Barred, bool HasCleanup)> LoadDueWork(MatchContext context)
     {

@@ -8,7 +8,7 @@ namespace Interview.Data.Reminders;
 
 /// <summary>Finds learners who want review reminders, and limits the emails to one a day.</summary>
 public sealed class ReviewReminders(
-    ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time, EmailQueue emails)
+    ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
 {
     /// <summary>The interval between emails. It's just under a day, so that the hour doesn't drift.</summary>
     private static readonly TimeSpan EmailInterval = TimeSpan.FromHours(23);
@@ -18,28 +18,17 @@ public sealed class ReviewReminders(
     {
         var cutoff = time.GetNow() - EmailInterval;
         await using var db = await contexts.CreateDbContextAsync(cancel);
-        var reachableAccounts = db.Accounts
-            .Where(account => account.EmailConfirmed && account.Email != null)
-            .Where(account => account.BlockedAt == null);
-        return await db.Settings
-            .Where(row => row.Settings.EmailsReviews && row.RemindedAt <= cutoff)
-            .Join(
-                reachableAccounts,
-                row => row.UserId,
-                account => account.Id,
-                (row, account) => new Reminder(row.UserId, account.Email!, GetZone(row.Settings.TimeZone, row.Zones)))
-            .ToListAsync(cancel);
+        return await QueryRecipients(db, db.Settings.Where(row => row.RemindedAt <= cutoff)).ToListAsync(cancel);
     }
 
     /// <summary>
     /// Queues a reminder and records it in one transaction. Returns false if the learner is no longer due for one, for
     /// example because another node was faster.
     /// </summary>
-    public Task<bool> TryEnqueue(Guid user, Email email, TimeSpan lifetime, CancellationToken cancel = default)
+    public Task<bool> TryEnqueue(Guid user, TimeSpan lifetime, CancellationToken cancel = default)
     {
         var now = time.GetNow();
         var cutoff = now - EmailInterval;
-        var encrypted = emails.Protect(email);
         return transactions.RunForLearner(user, async db =>
         {
             var claimed = await db.Settings
@@ -50,7 +39,7 @@ public sealed class ReviewReminders(
                 return false;
             }
 
-            db.Emails.Add(EmailQueue.CreateRow(encrypted, now, lifetime, user));
+            db.Emails.Add(EmailRow.ForAccount(user, new PendingReviews(), now, lifetime));
             await db.SaveChangesAsync();
             return true;
         }, cancel);
@@ -64,6 +53,17 @@ public sealed class ReviewReminders(
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Settings.EmailsReviews, false)),
         cancel);
 
+    /// <summary>Returns a queued reminder's recipient, or null if they no longer want or can't get it.</summary>
+    internal static Task<Reminder?> FindRecipient(InterviewDb db, Guid user) =>
+        QueryRecipients(db, db.Settings.Where(row => row.UserId == user)).SingleOrDefaultAsync();
+
+    private static IQueryable<Reminder> QueryRecipients(InterviewDb db, IQueryable<SettingsRow> learners) =>
+        from row in learners
+        where row.Settings.EmailsReviews
+        join account in db.Accounts on row.UserId equals account.Id
+        where account.EmailConfirmed && account.Email != null && account.BlockedAt == null
+        select new Reminder(row.UserId, account.Email!, GetZone(row.Settings.TimeZone, row.Zones));
+
     private static string? GetZone(string? chosenZone, string? history) =>
         chosenZone ?? LearnerDays.Parse(history).LatestZone;
 }
@@ -73,4 +73,4 @@ public sealed class ReviewReminders(
 /// <param name="TimeZone">
 /// The learner's chosen time zone, or else their last device's; null if neither is known.
 /// </param>
-public sealed record Reminder(Guid User, string Email, string? TimeZone);
+public sealed record Reminder(Guid User, string Email, string? TimeZone) : EmailContent;

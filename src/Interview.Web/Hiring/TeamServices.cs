@@ -36,7 +36,7 @@ internal static class TeamServices
             .AddPerBank<SetFolders>()
             .AddHostedService<DeletionEmails>()
             .AddSingleton<InvitationSender>()
-            .AddSingleton<DeadlineEmails>()
+            .AddSingleton<InvitationEditor>()
             .AddTransient<QuestionSelectionLoader>()
             .AddPerBank<AssessmentTemplates>()
             .AddPerBank<ExportTables>()
@@ -46,6 +46,7 @@ internal static class TeamServices
             .AddSingleton<DecisionEmails>()
             .AddTransient<DecisionSession>()
             .AddSingleton<CandidateTableLoader>()
+            .AddSingleton<DigestEmails>()
             .AddSingleton<TeamEmails>()
             .AddHostedService<TeamEmailService>()
             .AddWebhooks();

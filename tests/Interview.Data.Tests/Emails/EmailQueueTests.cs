@@ -31,10 +31,11 @@ public abstract class EmailQueueTests(Database database)
             await Task.WhenAll(Enumerable.Range(0, 8).Select(value => (value < 4 ? Queue : other).Take(Cancel)));
         database.Clock.Advance(EmailQueue.Lease);
         var again = await other.Take(Cancel);
-        await other.RecordOutcome(again!.Id, EmailState.Sent, Cancel);
+        Assert.NotNull(again);
+        await other.RecordOutcome(again, EmailState.Sent, Cancel);
 
         Assert.Equal(Assert.Single(taken.OfType<DueEmail>()), again);
-        Assert.Equal(Reset, again.Email);
+        Assert.Equal(Reset, again.Content);
         Assert.Empty(await Stored());
     }
 
@@ -45,9 +46,9 @@ public abstract class EmailQueueTests(Database database)
         var (start, minutes) = (database.Clock.Now, new List<double>());
 
         DueEmail? due;
-        while ((due = await Queue.Take(Cancel)) is { Email: not null })
+        while ((due = await Queue.Take(Cancel)) is { Content: not null })
         {
-            await Queue.RecordOutcome(due.Id, EmailState.Delayed, Cancel);
+            await Queue.RecordOutcome(due, EmailState.Delayed, Cancel);
             await using var db = database.Context();
             var wait = (await db.Emails.SingleAsync(Cancel)).DueAt - database.Clock.Now;
             minutes.Add(wait.TotalMinutes);
@@ -56,7 +57,7 @@ public abstract class EmailQueueTests(Database database)
 
         Assert.Equal([1, 5, 15, 30, 30, 30, 30, 30], minutes);
         Assert.Equal(4, (database.Clock.Now - start).Days);
-        await Queue.RecordOutcome(due!.Id, EmailState.GivenUp, Cancel);
+        await Queue.RecordOutcome(due!, EmailState.GivenUp, Cancel);
         var candidates = await database.Candidates.ListForAssessment(team.Curator, team.Id, assessment, Cancel);
         Assert.Equal(EmailState.GivenUp, Assert.Single(candidates!).EmailState);
         Assert.Empty(await Stored());
@@ -71,7 +72,7 @@ public abstract class EmailQueueTests(Database database)
         await Queue.Add(Reset, account, TimeSpan.FromHours(3), Cancel);
         await Queue.SimulateAdd(Cancel);
 
-        Assert.Equal(Reset, (await Queue.Take(Cancel))!.Email);
+        Assert.Equal(Reset, (await Queue.Take(Cancel))!.Content);
         var stored = string.Concat(await Stored());
         Assert.DoesNotContain("example.org", stored, StringComparison.Ordinal);
         Assert.DoesNotContain(link.Key, stored, StringComparison.Ordinal);
@@ -148,7 +149,7 @@ public abstract class EmailQueueTests(Database database)
         new InvitationRequest([new NewCandidate("Some Name", "name@example.org")])
         {
             WantsEmails = true,
-            Write = (person, key) => new Email(person.Email, "Your assessment", key),
+            CanEmail = true,
         },
         Cancel)).Value;
 

@@ -19,8 +19,6 @@ public abstract class BackgroundFailureTests(Database database)
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    private static Email AnyEmail => new("name@example.org", "Subject", "Text");
-
     [Fact]
     public async Task Closing_assessments_continues_after_a_failure()
     {
@@ -50,7 +48,7 @@ public abstract class BackgroundFailureTests(Database database)
         await using var db = database.Context();
 
         await AssertOnlyOneItemIsDelayed<NotificationDigests>(
-            digests => digests.SendDue(_ => Task.FromResult<Email?>(AnyEmail), Cancel),
+            digests => digests.EnqueueDue(_ => Task.FromResult(true), Cancel),
             () => db.Notices.Select(row => row.UserId).Distinct().CountAsync(Cancel));
     }
 
@@ -67,7 +65,7 @@ public abstract class BackgroundFailureTests(Database database)
         database.Clock.Advance(TimeSpan.FromDays(6));
 
         await AssertOnlyOneItemIsDelayed<CandidateReminders>(
-            reminders => reminders.SendDue(_ => AnyEmail, Cancel),
+            reminders => reminders.EnqueueDue(Cancel),
             () => candidates.CountAsync(row => row.AwaitsReminder, Cancel));
     }
 
@@ -80,7 +78,7 @@ public abstract class BackgroundFailureTests(Database database)
 
         database.Clock.Advance(TimeSpan.FromDays(80));
         await AssertOnlyOneItemIsDelayed<DeletionWarnings>(
-            warnings => warnings.Send((_, _) => AnyEmail, Cancel),
+            warnings => warnings.EnqueueDue(Cancel),
             () => db.Assessments.CountAsync(row => ids.Contains(row.Id) && row.DeletionWarnedOf == null, Cancel));
 
         database.Clock.Advance(TimeSpan.FromDays(10));
@@ -117,14 +115,12 @@ public abstract class BackgroundFailureTests(Database database)
         await club.GetService<Matchmaker>().Match(Cancel);
 
         node.FailNextTransaction();
-        await node.Get<MatchUpkeep>().SendNotifications(Write, Cancel);
+        await node.Get<MatchUpkeep>().EnqueueNotifications(Cancel);
         var first = Assert.Single(await database.Delivers());
-        node.BeforeTransaction.Enqueue(() => club.GetService<MatchUpkeep>().SendNotifications(Write, Cancel));
-        await node.Get<MatchUpkeep>().SendNotifications(Write, Cancel);
+        node.BeforeTransaction.Enqueue(() => club.GetService<MatchUpkeep>().EnqueueNotifications(Cancel));
+        await node.Get<MatchUpkeep>().EnqueueNotifications(Cancel);
 
         Assert.NotEqual(first.Address, Assert.Single(await database.Delivers()).Address, StringComparer.Ordinal);
-
-        static Email Write(MatchNotification letter) => AnyEmail with { Address = letter.Email };
     }
 
     private async Task AssertOnlyOneItemIsDelayed<TJob>(Func<TJob, Task> run, Func<Task<int>> countPending)

@@ -76,8 +76,6 @@ public abstract class LeakTests(Database database)
         DeletionRequests.ListOpen: Curator
         DeletionWarnings.ListForTeam: Curator
         DemographicSurveys.GetRates: Curator
-        EarlierDeadlines.SetForCandidate: Curator
-        EarlierDeadlines.SetForTest: Curator
         Estimates.GetSheet: Reviewer
         Estimates.ListPending: Reviewer
         Estimates.Save: Reviewer

@@ -58,7 +58,9 @@ internal sealed class TeamThings
         await attempt.Answers(0, "1");
         await attempt.Submits();
         await team.ConfirmsAddresses();
-        _ = database.Emails.ProtectKey(""); // the first use makes the site's key, which is no change of a team
+
+        // The first use makes the site's key, which is no change of a team.
+        _ = database.Services.GetRequiredService<EmailEncryption>().Protect("");
         var deliveries = (await database.Webhooks.ListDeliveries(team.Owner, team.Id, Learner.Cancel))!;
         var invited = await team.Invites(assessment);
         var running = await Attempt.Start(database, (await team.Invites(assessment)).Key);
@@ -189,7 +191,6 @@ internal sealed class TeamThings
     {
         "candidate" when method.Name is nameof(Candidates.Withdraw) or nameof(Candidates.UpdateInvitation) =>
             _invited,
-        "candidate" when method.DeclaringType == typeof(EarlierDeadlines) => _invited,
         "candidate" when method.Name == nameof(Candidates.Extend) => _ids["running"],
         "set" when method.Name == nameof(SetLifecycle.Delete) => _ids["unused"],
         { } name when _ids.TryGetValue(name, out var id) => id,
@@ -214,8 +215,10 @@ internal sealed class TeamThings
         "scorecard" => new Scorecard([new([0])], Recommendation.Yes, "Some words"),
         "date" => _terms.KeepUntil.AddYears(1),
         "minutes" or "extraMinutes" => 45,
-        "deadline" or "writeEmail" => null,
-        "startBy" => _terms.OpensAt.AddDays(1),
+        "deadline" => null,
+        "options" when parameter.ParameterType == typeof(InvitationChangeOptions) =>
+            new InvitationChangeOptions(CanEmail: true, MayShortenDeadlines: false),
+        "address" when method.DeclaringType == typeof(InvitationCopies) => "name@example.org",
         "address" => "https://hooks.example.org/",
         "assessments" or "secret" => null,
         "subject" => _ids["assessment"],
@@ -237,7 +240,6 @@ internal sealed class TeamThings
         "first" => new FirstAssessment(TestTeam.Draft(new FixedPart(_asked.Id)), _terms),
         "letter" => new DecisionMailing(Decision.Advance, "Some words", [_ids["candidate"]]),
         "sample" => new Email($"{Team.Curator:n}@example.org", "Some words", "Some words"),
-        "write" => (Func<string, Email>)(key => new Email("name@example.org", "Some words", key)),
         "wanted" => NoticeKinds.None,
         "index" => 0,
         "draft" => SetDefinition.Empty,

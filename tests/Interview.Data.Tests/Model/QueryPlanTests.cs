@@ -92,8 +92,7 @@ public sealed partial class QueryPlanTests : IAsyncDisposable, IObserver<KeyValu
         await database.Settings.Save(learner.User, LearnerSettings.Default, Learner.Cancel);
         await database.Settings.Get(learner.User, Learner.Cancel);
         await database.Reminders.ListRecipients(Learner.Cancel);
-        await database.Reminders.TryEnqueue(
-            learner.User, new("name@example.org", "", ""), TimeSpan.Zero, Learner.Cancel);
+        await database.Reminders.TryEnqueue(learner.User, TimeSpan.Zero, Learner.Cancel);
         await database.Reminders.TurnOff(learner.User, Learner.Cancel);
         await database.Skills.GetForUser(await database.States.Get(learner.User), Learner.Cancel);
         await Keep(database, learner.User);

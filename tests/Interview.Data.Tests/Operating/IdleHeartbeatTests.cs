@@ -1,16 +1,20 @@
+using Interview.Data.Emails;
 using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Messages;
 using Interview.Data.Hiring.Webhooks;
 using Interview.Data.Mocks;
 using Interview.Data.Outages;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Formats;
 using Interview.Data.Tests.Hiring;
+using Interview.Data.Tests.Hiring.Messages;
 using Interview.Data.Tests.Mocks;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Mocks.Sessions;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+
 using HiringTest = Interview.Data.Tests.Hiring.Records.Round;
 
 namespace Interview.Data.Tests.Operating;
@@ -155,6 +159,22 @@ public abstract class IdleHeartbeatTests(Database database) : IAsyncLifetime
         await using var db = database.Context();
         var extension = (await db.Candidates.SingleAsync(Cancel)).Deadline - deadline;
         Assert.Equal(isOutage ? 2 : 0, Math.Round(extension!.Value.TotalHours));
+    }
+
+    [Fact]
+    public async Task A_deadline_that_an_outage_extended_is_emailed()
+    {
+        await StayUp(24 * Hour);
+        await InviteFor(10 * Hour);
+        await using var db = database.Context();
+        await InvitationStore.RestoreEmailState(db.Candidates, EmailState.Sent);
+        await StayUp(9 * Hour);
+
+        await Pass(2 * Hour);
+        await Restart();
+
+        var change = Assert.Single(await database.Delivers<InvitationChange>());
+        Assert.Equal((await db.Candidates.SingleAsync(Cancel)).Deadline, change.To.Facts.Deadline);
     }
 
     [Fact]

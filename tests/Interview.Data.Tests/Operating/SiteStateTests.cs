@@ -61,7 +61,7 @@ public abstract class SiteStateTests(Database database)
         var due = await database.Emails.Take(Learner.Cancel);
         Assert.Equal(0, (await Read()).DelayedEmails);
 
-        await database.Emails.RecordOutcome(due!.Id, EmailState.Delayed, Learner.Cancel);
+        await database.Emails.RecordOutcome(due!, EmailState.Delayed, Learner.Cancel);
 
         Assert.Equal(1, (await Read()).DelayedEmails);
     }

@@ -2,6 +2,7 @@ using Interview.Data.Accounts;
 using Interview.Data.Mocks;
 using Interview.Data.Partners;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Hiring.Messages;
 using Interview.Mocks.Sessions;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -38,7 +39,8 @@ internal sealed class Club : IAsyncDisposable
     {
         var club = new Club(database, await Node(database, scope, emails));
         await club.GetService<MatchUpkeep>().Advance(Cancel);
-        await club.GetService<MatchUpkeep>().SendNotifications(_ => null, Cancel);
+        await club.GetService<MatchUpkeep>().EnqueueNotifications(Cancel);
+        await database.Delivers();
         return club;
     }
 
@@ -90,13 +92,8 @@ internal sealed class Club : IAsyncDisposable
     {
         await GetService<MatchUpkeep>().Advance(Cancel);
         await GetService<Matchmaker>().Match(Cancel);
-        var letters = new List<MatchNotification>();
-        await GetService<MatchUpkeep>().SendNotifications(letter =>
-        {
-            letters.Add(letter);
-            return null;
-        }, Cancel);
-        return letters;
+        await GetService<MatchUpkeep>().EnqueueNotifications(Cancel);
+        return await _database.Delivers<MatchNotification>();
     }
 
     public Task<PartnerHome> Home(Guid user) => GetService<PartnerProfiles>().GetHome(user, Cancel);

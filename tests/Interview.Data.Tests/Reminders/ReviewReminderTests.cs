@@ -50,6 +50,17 @@ public abstract class ReviewReminderTests(Database database)
     }
 
     [Fact]
+    public async Task An_email_that_is_still_queued_is_not_sent_once_they_turn_emails_off()
+    {
+        var user = await Owner(Wanted);
+        Assert.True(await Enqueue(user));
+
+        await database.Reminders.TurnOff(user, Learner.Cancel);
+
+        Assert.DoesNotContain(await database.Delivers(), email => email.Text == $"{user}");
+    }
+
+    [Fact]
     public async Task Who_turns_emails_off_gets_none_and_keeps_all_other_settings()
     {
         var user = await Owner(Wanted);
@@ -72,8 +83,7 @@ public abstract class ReviewReminderTests(Database database)
         Assert.Equal("Asia/Tokyo", Assert.Single(reminders, reminder => reminder.User == user).TimeZone);
     }
 
-    private Task<bool> Enqueue(Guid user) => database.Reminders.TryEnqueue(
-        user, new Email("name@example.org", "Reviews are due", $"{user}"), TimeSpan.FromHours(1), Learner.Cancel);
+    private Task<bool> Enqueue(Guid user) => database.Reminders.TryEnqueue(user, TimeSpan.FromHours(1), Learner.Cancel);
 
     private async Task<Guid> Owner(LearnerSettings settings)
     {

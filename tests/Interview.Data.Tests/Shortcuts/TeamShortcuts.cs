@@ -2,6 +2,7 @@ using Interview.Data.Hiring;
 using Interview.Data.Hiring.Api;
 using Interview.Data.Hiring.Assessing;
 using Interview.Data.Hiring.Grading;
+using Interview.Data.Hiring.Messages;
 using Interview.Data.Hiring.Reports;
 using Interview.Data.Hiring.Sets;
 
@@ -11,6 +12,7 @@ namespace Interview.Data.Tests.Shortcuts;
 internal static class TeamShortcuts
 {
     private static readonly SetDraft Empty = new("", new SetDefinition([], []));
+    private static readonly InvitationChangeOptions Unconfirmed = new(CanEmail: true, MayShortenDeadlines: false);
 
     /// <summary>Opens a set, and replaces its draft.</summary>
     public static async Task<TeamOutcome> Save(
@@ -37,6 +39,22 @@ internal static class TeamShortcuts
         AssessmentTerms terms,
         CancellationToken cancel = default) =>
         assessments.PublishAndCreate(user, team, new(Empty, terms) { SetId = set, Version = version }, cancel);
+
+    /// <summary>Changes a test's terms on a site with a mail server, unless that shortens a deadline.</summary>
+    public static async Task<TeamOutcome> UpdateTerms(
+        this Assessments tests, Guid user, Guid team, Guid test, AssessmentTerms terms, CancellationToken cancel) =>
+        (await tests.UpdateTerms(user, team, test, terms, Unconfirmed, cancel)).Outcome;
+
+    /// <summary>Changes an invitation on a site with a mail server, unless that shortens its deadline.</summary>
+    public static async Task<TeamOutcome> UpdateInvitation(
+        this Candidates candidates,
+        Guid user,
+        Guid team,
+        Guid candidate,
+        int? extraMinutes,
+        DateTimeOffset? deadline,
+        CancellationToken cancel) =>
+        (await candidates.UpdateInvitation(user, team, candidate, extraMinutes, deadline, Unconfirmed, cancel)).Outcome;
 
     /// <summary>Invites people without an email, even if they're already invited.</summary>
     public static async Task<TeamResult<IReadOnlyList<CandidateLink>>> InviteAll(

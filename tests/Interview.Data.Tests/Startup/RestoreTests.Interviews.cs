@@ -50,7 +50,7 @@ public abstract partial class RestoreTests
         }, Cancel);
         var letter = new DecisionMailing(Decision.Decline, "Sorry", [interview])
         {
-            Write = to => new Email(to.Person.Email, "Your interview", "Sorry"),
+            CanEmail = true,
         };
         await Messages.Send(team.Curator, team.Id, letter, Cancel);
         var backup = await BackUp();

@@ -137,11 +137,11 @@ public abstract partial class RestoreTests
         var (team, assessment, _) = await InviteByEmail("ann", "ben");
         var backup = await BackUp();
         var first = (await database.Emails.Take(Cancel))!;
-        await database.Emails.RecordOutcome(first.Id, EmailState.Sent, Cancel);
+        await database.Emails.RecordOutcome(first, EmailState.Sent, Cancel);
 
         var result = await RestoreNow(backup);
 
-        Assert.NotEqual(first.Email!.Address, Assert.Single(await database.Delivers()).Address);
+        Assert.NotEqual(first.Content!.Summarize().Address, Assert.Single(await database.Delivers()).Address);
         var candidates = await database.Candidates.ListForAssessment(team.Owner, team.Id, assessment, Cancel);
         Assert.Equal([EmailState.Sent, EmailState.Sent], candidates!.Select(candidate => candidate.EmailState));
         Assert.Empty(result.Warnings);
@@ -209,14 +209,9 @@ public abstract partial class RestoreTests
 
         await using var node = await Club.Node(database, PartnerScope.Everyone);
         var upkeep = node.GetRequiredService<MatchUpkeep>();
-        var notifications = new List<MatchEmailKind>();
         await upkeep.Advance(Cancel);
-        await upkeep.SendNotifications(notification =>
-        {
-            notifications.Add(notification.News);
-            return null;
-        }, Cancel);
-        Assert.Empty(notifications);
+        await upkeep.EnqueueNotifications(Cancel);
+        Assert.Empty(await database.Delivers());
     }
 
     [Fact]
@@ -364,7 +359,7 @@ public abstract partial class RestoreTests
         new([.. names.Select(name => new NewCandidate(name, $"{name}@example.org"))])
         {
             WantsEmails = true,
-            Write = (person, key) => new Email(person.Email, "Invitation", key),
+            CanEmail = true,
         };
 
     /// <summary>The test closes in 7 days, and its candidates are deleted in 19.</summary>
@@ -403,7 +398,7 @@ public abstract partial class RestoreTests
     private async Task EmailNewLink(TestTeam team, CandidateLink link)
     {
         var renewed = await database.Services.GetRequiredService<InvitationCopies>().Renew(
-            team.Curator, team.Id, link.Candidate, key => new Email("new@example.org", "Invitation", key), Cancel);
+            team.Curator, team.Id, link.Candidate, Cancel);
         Assert.Equal(EmailState.Waiting, renewed.Value!.Email);
     }
 
@@ -428,7 +423,7 @@ public abstract partial class RestoreTests
     {
         var letter = new DecisionMailing(decision, $"{decision}", [link.Candidate])
         {
-            Write = to => new Email(to.Person.Email, $"{decision}", ""),
+            CanEmail = true,
         };
         Assert.Equal(1, (await Messages.Send(team.Curator, team.Id, letter, Cancel)).Value);
     }
@@ -447,16 +442,12 @@ public abstract partial class RestoreTests
     private async Task<List<string>> Send()
     {
         var services = database.Services;
-        await services.GetRequiredService<CandidateReminders>()
-            .SendDue(to => new Email(to.Person.Email, "Reminder", ""), Cancel);
-        await services.GetRequiredService<NotificationDigests>()
-            .SendDue(digest => Task.FromResult<Email?>(new Email(digest.Address, "Digest", "")), Cancel);
-        await services.GetRequiredService<DeletionWarnings>()
-            .Send((_, address) => new Email(address, "Deletion", ""), Cancel);
+        await services.GetRequiredService<CandidateReminders>().EnqueueDue(Cancel);
+        await services.GetRequiredService<NotificationDigests>().EnqueueDue(_ => Task.FromResult(true), Cancel);
+        await services.GetRequiredService<DeletionWarnings>().EnqueueDue(Cancel);
         foreach (var reminder in await database.Reminders.ListRecipients(Cancel))
         {
-            var email = new Email(reminder.Email, "Reviews", "");
-            await database.Reminders.TryEnqueue(reminder.User, email, TimeSpan.FromHours(1), Cancel);
+            await database.Reminders.TryEnqueue(reminder.User, TimeSpan.FromHours(1), Cancel);
         }
 
         return (await database.Delivers()).ConvertAll(email => $"{email.Subject} {email.Address}");

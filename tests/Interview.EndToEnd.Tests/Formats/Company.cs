@@ -292,7 +292,7 @@ internal sealed class Company(IServiceProvider services)
         {
             Name = "request",
             WantsEmails = true,
-            Write = (person, key) => new Email(person.Email, "Your assessment", key),
+            CanEmail = true,
         };
         Assert.Equal(
             TeamOutcome.Succeeded,

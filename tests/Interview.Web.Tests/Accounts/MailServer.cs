@@ -41,6 +41,18 @@ public sealed class MailServer : IDisposable
         return await _mails.Reader.ReadAsync(late.Token);
     }
 
+    /// <summary>Returns the emails that have arrived and weren't read yet.</summary>
+    public List<MimeMessage> TakeAll()
+    {
+        var mails = new List<MimeMessage>();
+        while (_mails.Reader.TryRead(out var mail))
+        {
+            mails.Add(mail);
+        }
+
+        return mails;
+    }
+
     public void Dispose() => _listener.Dispose();
 
     private async Task Listen()

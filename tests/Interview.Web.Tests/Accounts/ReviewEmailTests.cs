@@ -8,11 +8,13 @@ using MimeKit;
 namespace Interview.Web.Tests.Accounts;
 
 /// <summary>Emails about due reviews, sent to a mail server of the test's own.</summary>
-public sealed class ReviewEmailTests(MailingApp app) : IClassFixture<MailingApp>
+public sealed class ReviewEmailTests(MailingApp app) : IClassFixture<MailingApp>, IDisposable
 {
     private static readonly DateTimeOffset Tomorrow = TestClock.Start.AddDays(1);
 
     private readonly HttpClient _browser = app.CreateClient();
+
+    public void Dispose() => app.Clock.Offset = TimeSpan.Zero;
 
     [Fact]
     public async Task Who_wants_it_hears_of_due_reviews_once_and_turns_it_off_from_the_email()
@@ -97,11 +99,9 @@ public sealed class ReviewEmailTests(MailingApp app) : IClassFixture<MailingApp>
     /// <summary>Runs the hourly reminder job at the given time.</summary>
     private async Task SendDue(DateTimeOffset now)
     {
-        var time = new FixedTime(now);
-        var glances = ActivatorUtilities.CreateInstance<DayCache>(
-            app.Services, ActivatorUtilities.CreateInstance<DayReader>(app.Services, time), time);
-        await ActivatorUtilities.CreateInstance<ReviewEmailSender>(app.Services, time)
-            .SendDue(glances, TestContext.Current.CancellationToken);
+        app.Clock.Offset = now - TestClock.Start;
+        await app.Services.GetRequiredService<ReviewEmailSender>()
+            .SendDue(app.Services.GetRequiredService<DayCache>(), TestContext.Current.CancellationToken);
     }
 
     /// <summary>Sends a marker email and asserts that it arrives next. Emails are sent in order.</summary>
@@ -110,10 +110,5 @@ public sealed class ReviewEmailTests(MailingApp app) : IClassFixture<MailingApp>
         var last = Owner.NewAddress();
         using var asked = await app.CreateClient().Submit("/account/register", "main form", ("email", last));
         Assert.Equal(last, (await app.Mail()).To.Mailboxes.Single().Address);
-    }
-
-    private sealed class FixedTime(DateTimeOffset now) : TimeProvider
-    {
-        public override DateTimeOffset GetUtcNow() => now;
     }
 }

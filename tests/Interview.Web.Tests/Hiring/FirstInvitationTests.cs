@@ -130,7 +130,7 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
         await GetService<CandidateDecisions>()
             .Decide(owner.Id, GetId(team), candidate, Decision.Decline, "Too slow", Cancel);
         await GetService<DecisionEmails>()
-            .Send(owner.Id, GetId(team), new(Decision.Decline, "Not this time.", [candidate]), "http://localhost/");
+            .Send(owner.Id, GetId(team), new(Decision.Decline, "Not this time.", [candidate]));
 
         Assert.Contains("1 candidate finished: Backend engineer", To(address).Text, StringComparison.Ordinal);
         Assert.Equal("Payments: Grade 1 answer", To(reviewerAddress).Subject);
@@ -160,7 +160,7 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
         Assert.Null(await app.Decide(owner.Id, GetId(team), id, Decision.Decline, "Vague"));
 
         var letter = new DecisionMailing(Decision.Decline, "No.", [id]);
-        await GetService<DecisionEmails>().Send(owner.Id, GetId(team), letter, "https://localhost/");
+        await GetService<DecisionEmails>().Send(owner.Id, GetId(team), letter);
 
         Assert.Equal(
             address == "" ? [] : [(address, "Your interview with Payments: Senior", "Hi Ines,\n\nNo.\n")],

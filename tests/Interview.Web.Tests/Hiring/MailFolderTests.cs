@@ -47,7 +47,7 @@ public sealed class MailFolderTests(MailFolderTests.FolderApp app) : IClassFixtu
         var request = new InvitationRequest([new NewCandidate("Ann", "ann@example.org")])
         {
             WantsEmails = true,
-            Write = (person, key) => new Email(person.Email, "Your test", key),
+            CanEmail = true,
         };
         await app.Services.GetRequiredService<IdempotentInvitations>()
             .Invite(team.Owner, team.Id, Guid.Parse(test.Split('/')[^1]), request, Cancel);

@@ -1,10 +1,12 @@
 using System.Net;
 using Interview.Data.Emails;
+using Interview.Web.Accounts.Emails;
 using Interview.Web.Hiring.Messages;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;
+using MimeKit;
 
 namespace Interview.Web.Tests.Hiring;
 
@@ -19,14 +21,23 @@ public sealed class MailingApp : AppWithClock
     internal async Task<List<Email>> Emails()
     {
         await Services.GetRequiredService<TeamEmails>().SendDue(Cancel);
-        var (queue, emails) = (Services.GetRequiredService<EmailQueue>(), new List<Email>());
-        while (await queue.Take(Cancel) is { } due)
-        {
-            emails.Add(due.Email!);
-            await queue.RecordOutcome(due.Id, EmailState.Sent, Cancel);
-        }
+        return await Services.TakeEmails();
+    }
 
-        return emails;
+    /// <summary>Tries to send the emails that are due while the mail server is down.</summary>
+    internal async Task FailToDeliver()
+    {
+        _smtp.Refusals["MAIL FROM"] = "421 try again later";
+        Assert.False(await Services.GetRequiredService<EmailOutbox>().SendDue(Cancel));
+        _smtp.Refusals.Clear();
+    }
+
+    /// <summary>Waits for any retry, sends the queued emails, and returns those that the mail server got.</summary>
+    internal async Task<List<MimeMessage>> Deliver()
+    {
+        Pass(TimeSpan.FromMinutes(30));
+        Assert.True(await Services.GetRequiredService<EmailOutbox>().SendDue(Cancel));
+        return _smtp.TakeAll();
     }
 
     public override async ValueTask DisposeAsync()

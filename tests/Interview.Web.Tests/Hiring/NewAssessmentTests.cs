@@ -1,7 +1,6 @@
 using Interview.Data.Hiring;
 using Interview.Data.Hiring.Assessing;
 using Interview.Data.Hiring.Members;
-using Interview.Data.Hiring.Messages;
 using Interview.Data.Hiring.Sets;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Web.Hiring.Inviting;
@@ -119,7 +118,7 @@ public sealed class NewAssessmentTests(MailingApp app) : IClassFixture<MailingAp
         foreach (var test in (await Get<Assessments>().ListForTeam(owner.Id, team, Cancel))!)
         {
             var closed = test.Terms with { OpensAt = now.AddDays(-2), ClosesAt = now.AddDays(-1) };
-            await Get<EarlierDeadlines>().SetForTest(owner.Id, team, test.Id, closed, writeEmail: null, Cancel);
+            await Get<InvitationEditor>().UpdateTerms(owner.Id, team, test.Id, closed, mayShorten: true);
         }
     }
 }

@@ -1,7 +1,9 @@
 using System.Globalization;
 using System.Net;
+using System.Text.Json.Nodes;
 using Interview.Data.Hiring.Api;
 using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Reports;
 using Interview.Data.Hiring.Webhooks;
 using Interview.Data.Sessions;
 using Interview.Data.Tests.Shortcuts;
@@ -54,6 +56,38 @@ public sealed class WebhookTests(WebhookApp app) : IClassFixture<WebhookApp>
             return message.Body.Contains("candidate.finished", StringComparison.Ordinal)
                 ? message
                 : await NextFinished();
+        }
+    }
+
+    [Fact]
+    public async Task A_retried_event_keeps_its_own_decision_and_has_the_current_latest_one()
+    {
+        await using var receiver = new WebhookReceiver();
+        var owner = await Member.Register(app);
+        var team = await owner.CreatesTeam();
+        var (candidate, _) = await Start(owner, team, await owner.Assesses(team, await owner.Publishes(team)));
+        using var added = await owner.Sends($"{team}/integrations", "add", ("address", receiver.Address));
+        var secret = (await added.Page()).QuerySelector("#webhook-secret")!.GetAttribute("value")!;
+        var queue = app.Services.GetRequiredService<DeliveryQueue>();
+        using var sender = ActivatorUtilities.CreateInstance<WebhookSender>(app.Services);
+        var advance = await Decide(Decision.Advance);
+        await queue.RecordOutcome(advance.Id, new DeliveryOutcome(HasArrived: false, "Answered 500"), Cancel);
+        await sender.Deliver(await Decide(Decision.Decline), Cancel);
+        await receiver.Next();
+
+        await sender.Deliver(advance, Cancel);
+
+        var (body, headers) = await receiver.Next();
+        var (queued, sent) = (JsonNode.Parse(advance.Body)!, JsonNode.Parse(body)!);
+        Assert.Equal(("advance", "decline"), ($"{sent["data"]!["decision"]}", $"{sent["data"]!["latestDecision"]}"));
+        Assert.Equal($"{queued["timestamp"]}", $"{sent["timestamp"]}");
+        AssertSigned(secret, body, headers);
+
+        async Task<DueDelivery> Decide(Decision decision)
+        {
+            await app.Services.GetRequiredService<CandidateDecisions>()
+                .Decide(owner.Id, Guid.Parse(team.Split('/')[^1]), candidate, decision, "A reason", Cancel);
+            return (await queue.Take(100, Cancel)).Single(due => due.Address == receiver.Address);
         }
     }
 

@@ -37,14 +37,7 @@ public sealed class AppWithPartners : AppWithClock
     public async Task<IReadOnlyList<Email>> Tick()
     {
         await Services.GetRequiredService<MatchmakingService>().Run(Cancel);
-        var (queue, emails) = (Services.GetRequiredService<EmailQueue>(), new List<Email>());
-        while (await queue.Take(Cancel) is { } due)
-        {
-            emails.Add(due.Email!);
-            await queue.RecordOutcome(due.Id, EmailState.Sent, Cancel);
-        }
-
-        return emails;
+        return await Services.TakeEmails();
     }
 
     /// <summary>Advances the clock to a UTC time.</summary>

@@ -7,6 +7,7 @@ using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Interviews.Room;
 using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Interviews;
 
@@ -58,6 +59,18 @@ public sealed class PartnerPageTests
         Assert.Equal("candidate", page.QuerySelector("[name=partner][checked]")!.GetAttribute("value"));
         Assert.Null(page.QuerySelector($"main a[href='{Home}']"));
         Assert.StartsWith("/mock/room/", await browser.Invitation(made.Target()!), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_proposal_that_waited_for_the_mail_server_is_not_emailed_once_both_have_agreed()
+    {
+        await using var app = new AppWithPartners();
+        var (ana, ben) = (await Seeker(app, "Ana", "UTC", 18), await Seeker(app, "Ben", "UTC", 18));
+        await app.Services.GetRequiredService<MatchmakingService>().Run(Cancel);
+
+        await Agree(ana, ben, (await ana.Page("/guides")).QuerySelector(".match-bar a")!.GetAttribute("href")!);
+
+        Assert.Equal(["You're on", "You're on"], (await app.Tick()).Select(email => email.Subject[..9]));
     }
 
     [Fact]

@@ -3,6 +3,7 @@ using System.Text.Json.Serialization.Metadata;
 using Interview.Architecture.Tests;
 using Interview.Data.Emails;
 using Interview.Data.Hiring.Interviewing;
+using Interview.Data.Hiring.Messages;
 using Interview.Data.Hiring.Reports;
 using Interview.Data.Hiring.Sets;
 using Interview.Data.Hiring.Sets.Updating;
@@ -34,7 +35,9 @@ public sealed class StoredNameTests
         ("frozen result", typeof(FrozenResult)),
         ("grade", typeof(RubricGrade)),
         ("interview question", typeof(LiveInterviewItem)),
+        ("invited member", typeof(InvitedMember)),
         ("mock source", typeof(MockSource)),
+        ("pending email", typeof(PendingEmail)),
         ("practice", typeof(PracticeOptions)),
         ("scorecard", typeof(Scorecard)),
         ("set", typeof(SetSnapshot)),

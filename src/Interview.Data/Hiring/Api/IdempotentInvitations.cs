@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using Interview.Data.Emails;
 using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Messages;
 using Interview.Data.Hiring.People;
 using Interview.Data.Hiring.Sets;
 using Interview.Data.Model;
@@ -13,7 +14,7 @@ namespace Interview.Data.Hiring.Api;
 /// Creates invitations idempotently, so that callers can retry when they don't know a request's outcome. The emails and
 /// the result are stored in the same transaction as the invitations.
 /// </summary>
-public sealed class IdempotentInvitations(TeamAuthorizer authorizer, EmailQueue queue, QuestionSets sets)
+public sealed class IdempotentInvitations(TeamAuthorizer authorizer, EmailEncryption encryption, QuestionSets sets)
 {
     private static readonly TimeSpan Retention = TimeSpan.FromHours(24);
 
@@ -122,7 +123,7 @@ public sealed class IdempotentInvitations(TeamAuthorizer authorizer, EmailQueue 
         EmailState? state = null;
         if (inviting.WantsEmails)
         {
-            state = await EncryptedInvitation.Enqueue(context, ids, batch.Emails);
+            state = await CandidateInvitations.Enqueue(context, ids, batch.EncryptedKeys);
         }
 
         StoreResponse(context, inviting.Name, new StoredResponse(batch.Body, [.. links], state, assessment));
@@ -202,20 +203,12 @@ public sealed class IdempotentInvitations(TeamAuthorizer authorizer, EmailQueue 
         }
 
         var keys = inviting.People.Select(_ => LinkKey.Generate()).ToList();
-        List<EncryptedInvitation>? emails = null;
-        if (inviting.WantsEmails && inviting.Write is { } write)
-        {
-            var encrypted = inviting.People.Zip(
-                keys, (candidate, key) => EncryptedInvitation.Of(queue, write(candidate, key), key));
-            emails = [.. encrypted];
-        }
-
+        var encryptedKeys = inviting.WantsEmails && inviting.CanEmail ? keys.ConvertAll(encryption.Protect) : null;
         var bodyHash = LinkKey.Hash($"{target}{JsonSerializer.Serialize(inviting.People)}");
-        return new Batch(inviting, bodyHash, keys, emails);
+        return new Batch(inviting, bodyHash, keys, encryptedKeys);
     }
 
-    private sealed record Batch(
-        InvitationRequest Request, string Body, List<string> Keys, List<EncryptedInvitation>? Emails);
+    private sealed record Batch(InvitationRequest Request, string Body, List<string> Keys, List<byte[]>? EncryptedKeys);
 
     private sealed record StoredResponse(
         string Body, ImmutableArray<CandidateLink> Links, EmailState? Emails, Guid Assessment);

@@ -18,8 +18,8 @@ public sealed record InvitationRequest(IReadOnlyList<NewCandidate> People)
     /// <summary>Whether to email the invitation links.</summary>
     public bool WantsEmails { get; init; }
 
-    /// <summary>Builds a person's email from their link's key, or null if email isn't available.</summary>
-    public Func<NewCandidate, string, Email>? Write { get; init; }
+    /// <summary>Whether the site has a mail server.</summary>
+    public bool CanEmail { get; init; }
 
     /// <summary>The idempotency key, which includes a secret known only to the caller, or null for none.</summary>
     public string? Name { get; init; }

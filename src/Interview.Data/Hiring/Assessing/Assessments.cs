@@ -78,19 +78,27 @@ public sealed class Assessments(TeamAuthorizer authorizer, QuestionSets sets)
     /// Updates an assessment's terms. Once a candidate has started, the time limit, allowed help, and recording
     /// settings can't change.
     /// </summary>
-    /// <remarks>It refuses to shorten an invitation's deadline, which <see cref="EarlierDeadlines"/> does.</remarks>
-    public Task<TeamOutcome> UpdateTerms(
-        Guid user, Guid teamId, Guid assessment, AssessmentTerms terms, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Curate, async context =>
+    /// <returns>The changes that invited candidates have to be told.</returns>
+    public Task<TeamResult<List<SavedInvitationChange>>> UpdateTerms(
+        Guid user,
+        Guid teamId,
+        Guid assessment,
+        AssessmentTerms terms,
+        InvitationChangeOptions options,
+        CancellationToken cancel = default) =>
+        authorizer.Write<TeamResult<List<SavedInvitationChange>>>(user, teamId, TeamRight.Curate, async context =>
         {
             await context.Lock();
             var invited = context.QueryTeamCandidates().Where(row => row.AssessmentId == assessment);
-            if (terms.AreValid && (await PromisedDeadlines.ListLosingTime(context, invited, terms.ClosesAt)).Count > 0)
+            if (!options.MayShortenDeadlines
+                && terms.AreValid
+                && await PromisedDeadlines.DoesAnyoneLoseTime(context, invited, terms.ClosesAt))
             {
                 return TeamOutcome.ShortensDeadline;
             }
 
-            return await SaveTerms(context, assessment, terms);
+            return await InvitationChanges.Apply(
+                context, invited, options.CanEmail, () => SaveTerms(context, assessment, terms));
         }, cancel);
 
     /// <summary>Creates a public link that anyone can use to take the assessment, unless it has one.</summary>
@@ -195,8 +203,7 @@ public sealed class Assessments(TeamAuthorizer authorizer, QuestionSets sets)
         return id;
     }
 
-    /// <summary>Saves an assessment's terms in the caller's transaction.</summary>
-    internal static async Task<TeamOutcome> SaveTerms(TeamContext context, Guid assessment, AssessmentTerms terms)
+    private static async Task<TeamOutcome> SaveTerms(TeamContext context, Guid assessment, AssessmentTerms terms)
     {
         var row = await context.QueryAssessment(assessment).SingleOrDefaultAsync();
         if (row is null)

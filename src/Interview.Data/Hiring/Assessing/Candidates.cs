@@ -75,28 +75,32 @@ public sealed class Candidates(TeamAuthorizer authorizer)
         Apply(user, teamId, candidate, invitation => invitation.Withdraw(), cancel);
 
     /// <summary>Changes the extra time and deadline of a candidate who hasn't started. Null keeps a value.</summary>
-    /// <remarks>It refuses an earlier deadline, which <see cref="EarlierDeadlines"/> sets.</remarks>
-    public Task<TeamOutcome> UpdateInvitation(
+    /// <returns>The change, if the candidate has to be told it.</returns>
+    public Task<TeamResult<List<SavedInvitationChange>>> UpdateInvitation(
         Guid user,
         Guid teamId,
         Guid candidate,
         int? extraMinutes,
         DateTimeOffset? deadline,
+        InvitationChangeOptions options,
         CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Curate, async context =>
+        authorizer.Write<TeamResult<List<SavedInvitationChange>>>(user, teamId, TeamRight.Curate, async context =>
         {
             await context.Lock();
-            if (deadline is { } startBy
-                && startBy > context.Now
-                && (await PromisedDeadlines.ListLosingTime(
-                    context, context.QueryCandidate(candidate), startBy)).Count > 0)
+            var invited = context.QueryCandidate(candidate);
+            if (!options.MayShortenDeadlines
+                && deadline > context.Now
+                && await PromisedDeadlines.DoesAnyoneLoseTime(context, invited, deadline.Value))
             {
                 return TeamOutcome.ShortensDeadline;
             }
 
-            var result = await InvitationStore.Apply(
-                context, candidate, record => record.Update(extraMinutes, deadline));
-            return result.Outcome;
+            return await InvitationChanges.Apply(context, invited, options.CanEmail, async () =>
+            {
+                var result = await InvitationStore.Apply(
+                    context, candidate, record => record.Update(extraMinutes, deadline));
+                return result.Outcome;
+            });
         }, cancel);
 
     /// <summary>Adds time to a running attempt.</summary>

@@ -40,6 +40,9 @@ internal static partial class InvitationStore
     public static Task<int> ClearReminder(IQueryable<CandidateRow> rows) =>
         rows.ExecuteUpdateAsync(set => set.SetProperty(row => row.AwaitsReminder, false));
 
+    public static Task<int> AwaitReminder(IQueryable<CandidateRow> rows) =>
+        rows.ExecuteUpdateAsync(set => set.SetProperty(row => row.AwaitsReminder, true));
+
     public static Task<int> SetSurveyAnswered(IQueryable<CandidateRow> rows) =>
         rows.ExecuteUpdateAsync(set => set.SetProperty(row => row.HasAnsweredGroups, true));
 

@@ -172,7 +172,9 @@ internal static partial class InvitationStore
         {
             // An email without a follow-up kind is the invitation itself.
             await db.Emails.Where(row => row.CandidateId == after.Id)
-                .Where(row => row.Later == FollowUpEmailKind.Reminder || (isLinkReplaced && row.Later == null))
+                .Where(row => row.Later == FollowUpEmailKind.Reminder
+                    || row.Later == FollowUpEmailKind.Change
+                    || (isLinkReplaced && row.Later == null))
                 .ExecuteDeleteAsync();
         }
     }

@@ -10,13 +10,11 @@ public static class PromisedDeadlines
     public static bool LosesTimeTo(this Candidate person, DateTimeOffset deadline) =>
         person.Status is InvitationStatus.Invited or InvitationStatus.Undelivered && deadline < person.Deadline;
 
-    internal static async Task<List<CandidateRow>> ListLosingTime(
+    internal static async Task<bool> DoesAnyoneLoseTime(
         TeamContext context, IQueryable<CandidateRow> invited, DateTimeOffset deadline)
     {
         var records = await InvitationRecord.Query(context.Db, invited.Where(row => row.SessionId == null), context.Now)
-            .OrderBy(record => record.Row.Number)
             .ToListAsync();
-        return records.FindAll(record => record.ToCandidate(context.Now).LosesTimeTo(deadline))
-            .ConvertAll(record => record.Row);
+        return records.Exists(record => record.ToCandidate(context.Now).LosesTimeTo(deadline));
     }
 }

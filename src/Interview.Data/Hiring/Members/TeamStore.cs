@@ -194,13 +194,7 @@ public sealed class TeamStore(
     public async Task<MemberOffer?> FindOffer(string key, CancellationToken cancel = default)
     {
         await using var db = await contexts.CreateDbContextAsync(cancel);
-        return await QueryOpenInvitation(db, key)
-            .Join(
-                db.Teams,
-                invitation => invitation.TeamId,
-                team => team.Id,
-                (invitation, team) => new MemberOffer(team.Name, invitation.Role))
-            .SingleOrDefaultAsync(cancel);
+        return await FindOffer(db, key, time.GetNow(), cancel);
     }
 
     /// <summary>Redeems an invitation link to join a team. An existing member keeps their role.</summary>
@@ -208,7 +202,7 @@ public sealed class TeamStore(
     public Task<Guid?> Join(Guid user, string key, CancellationToken cancel = default) => transactions.Run(
         async db =>
         {
-            var invitation = await QueryOpenInvitation(db, key).SingleOrDefaultAsync();
+            var invitation = await QueryOpenInvitation(db, key, time.GetNow()).SingleOrDefaultAsync();
             if (invitation is null || !await db.Accounts.AnyAsync(account => account.Id == user))
             {
                 return (Guid?)null;
@@ -306,6 +300,16 @@ public sealed class TeamStore(
         return key;
     }
 
+    internal static Task<MemberOffer?> FindOffer(
+        InterviewDb db, string key, DateTimeOffset now, CancellationToken cancel) =>
+        QueryOpenInvitation(db, key, now)
+            .Join(
+                db.Teams,
+                invitation => invitation.TeamId,
+                team => team.Id,
+                (invitation, team) => new MemberOffer(team.Name, invitation.Role))
+            .SingleOrDefaultAsync(cancel);
+
     internal static MemberRow CreateMemberRow(Guid teamId, Guid user, TeamRole role, DateTimeOffset now) =>
         new()
         {
@@ -322,10 +326,9 @@ public sealed class TeamStore(
 
     private static bool IsValidName(string name) => EmailedNames.IsPlain(name) && name.Length <= MaxNameLength;
 
-    private IQueryable<MemberInvitationRow> QueryOpenInvitation(InterviewDb db, string key)
+    private static IQueryable<MemberInvitationRow> QueryOpenInvitation(InterviewDb db, string key, DateTimeOffset now)
     {
         var hash = LinkKey.Hash(key);
-        var now = time.GetNow();
         return TeamOffboarding.QueryAuthorizedInvitations(db).Where(row => row.KeyHash == hash && row.ExpiresAt > now);
     }
 

@@ -4,7 +4,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Hiring.Messages;
 
-/// <summary>A candidate who gets an email after the invitation.</summary>
+/// <summary>A candidate who gets an email.</summary>
 /// <param name="Team">The name of the team.</param>
 /// <param name="Terms">The terms of their assessment.</param>
 /// <param name="Person">Their name, email address, extra time, and deadline.</param>
@@ -14,18 +14,24 @@ public sealed record Addressee(string Team, AssessmentTerms Terms, NewCandidate 
     /// <summary>Whether the email is about an interview. The terms then have its set's title, or none.</summary>
     public bool IsAboutInterview { get; init; }
 
+    /// <summary>What an email about their invitation tells them.</summary>
+    public InvitationFacts Facts => new(
+        Terms.OpensAt, Terms.ClampDeadline(Person.Deadline), Terms.Minutes + Person.ExtraMinutes, Terms.Help);
+
     /// <summary>Loads a candidate who still has a name and an email address.</summary>
     internal static async Task<Addressee> Load(
-        InterviewDb db, AssessmentRow assessment, CandidateRow candidate, string? key, CancellationToken cancel)
+        InterviewDb db, AssessmentRow assessment, CandidateRow candidate, string? key, CancellationToken cancel) =>
+        Of(await LoadTeamName(db, assessment, cancel), assessment.Terms, candidate, key);
+
+    internal static Task<string> LoadTeamName(InterviewDb db, AssessmentRow assessment, CancellationToken cancel) =>
+        db.Teams.Where(row => row.Id == assessment.TeamId).Select(row => row.Name).SingleAsync(cancel);
+
+    internal static Addressee Of(string team, AssessmentTerms terms, CandidateRow candidate, string? key)
     {
-        var team = await db.Teams
-            .Where(row => row.Id == assessment.TeamId)
-            .Select(row => row.Name)
-            .SingleAsync(cancel);
         var person = new NewCandidate(candidate.Name!, candidate.Email!, candidate.ExtraMinutes)
         {
-            Deadline = assessment.Terms.ClampDeadline(candidate.Deadline),
+            Deadline = terms.ClampDeadline(candidate.Deadline),
         };
-        return new Addressee(team, assessment.Terms, person, key);
+        return new Addressee(team, terms, person, key);
     }
 }

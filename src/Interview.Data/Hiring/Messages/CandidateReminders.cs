@@ -13,7 +13,6 @@ public sealed class CandidateReminders(
     ITransactionRunner transactions,
     IDbContextFactory<InterviewDb> contexts,
     TimeProvider time,
-    EmailQueue emails,
     ILogger<CandidateReminders> log)
 {
     internal static readonly TimeSpan LeadTime = TimeSpan.FromDays(2);
@@ -26,63 +25,62 @@ public sealed class CandidateReminders(
     }
 
     /// <summary>Queues the reminders that are due, exactly once across all servers.</summary>
-    /// <returns>The number of reminders queued.</returns>
-    public async Task<int> SendDue(Func<Addressee, Email> write, CancellationToken cancel = default)
+    public async Task EnqueueDue(CancellationToken cancel = default)
     {
-        var now = time.GetNow();
-        var sent = 0;
-        var latestDeadline = now + LeadTime;
         await using var db = await contexts.CreateDbContextAsync(cancel);
-        var reminding = db.Assessments.Where(row => row.Terms.Reminds && row.Terms.OpensAt <= now);
-        var due = await InvitationRecord.Query(db, QueryAwaitingReminder(db), now)
-            .Where(invitation => invitation.Deadline > now && invitation.Deadline <= latestDeadline)
-            .Where(invitation => reminding.Any(row => row.Id == invitation.Row.AssessmentId))
+        var due = await QueryDue(db, db.Candidates.Where(row => row.AwaitsReminder), time.GetNow())
+            .Select(row => row.Id)
             .ToListAsync(cancel);
-        foreach (var invitation in due)
+        foreach (var candidate in due)
         {
-            await WorkItem.Run(log, invitation.Row.Id, () => Remind(invitation.Row, invitation.Deadline), cancel);
-        }
-
-        return sent;
-
-        async Task Remind(CandidateRow row, DateTimeOffset deadline)
-        {
-            var assessment = await db.Assessments.SingleAsync(other => other.Id == row.AssessmentId, cancel);
-            var addressee = await Addressee.Load(db, assessment, row, emails.UnprotectKey(row.LockedKey), cancel);
-            var email = emails.Protect(write(addressee));
-            if (await TryEnqueue(row, email, deadline, cancel))
-            {
-                sent++;
-            }
+            await WorkItem.Run(log, candidate, () => Enqueue(candidate, cancel), cancel);
         }
     }
 
-    /// <summary>Queries the candidates who received their invitation but haven't acted on it.</summary>
-    private static IQueryable<CandidateRow> QueryAwaitingReminder(InterviewDb db) => db.Candidates.Where(row =>
-        row.AwaitsReminder
-        && row.SessionId == null
-        && row.EmailState == EmailState.Sent
-        && row.Email != null
-        && row.DeletionAskedAt == null
-        && row.Decision == Decision.Open);
-
-    private Task<bool> TryEnqueue(
-        CandidateRow candidate, byte[] email, DateTimeOffset deadline, CancellationToken cancel) =>
-        transactions.Run(async db =>
+    /// <summary>Loads a queued reminder, or returns null if it's no longer due.</summary>
+    internal static async Task<ReminderEmail?> LoadEmail(
+        InterviewDb db, EmailEncryption encryption, Guid candidate, DateTimeOffset now)
+    {
+        var row = await QueryDue(db, db.Candidates.Where(row => row.Id == candidate), now).SingleOrDefaultAsync();
+        if (row is null)
         {
-            var id = candidate.Id;
-            var hash = candidate.KeyHash;
-            var now = time.GetNow();
-            var unchanged = QueryAwaitingReminder(db).Where(row => row.Id == id && row.KeyHash == hash);
-            var cleared = await InvitationStore.ClearReminder(unchanged);
-            if (cleared == 0)
-            {
-                return false;
-            }
+            return null;
+        }
 
+        var test = await db.Assessments.SingleAsync(other => other.Id == row.AssessmentId);
+        var key = encryption.Unprotect<string>(row.LockedKey);
+        return new ReminderEmail(await Addressee.Load(db, test, row, key, CancellationToken.None));
+    }
+
+    /// <summary>Queries those who received their invitation, haven't acted on it, and have little time left.</summary>
+    private static IQueryable<CandidateRow> QueryDue(
+        InterviewDb db, IQueryable<CandidateRow> candidates, DateTimeOffset now)
+    {
+        var latestDeadline = now + LeadTime;
+        var reminding = db.Assessments.Where(row => row.Terms.Reminds && row.Terms.OpensAt <= now);
+        var waiting = candidates.Where(row => row.SessionId == null
+            && row.EmailState == EmailState.Sent
+            && row.Email != null
+            && row.DeletionAskedAt == null
+            && row.Decision == Decision.Open);
+        return InvitationRecord.Query(db, waiting, now)
+            .Where(invitation => invitation.Deadline > now && invitation.Deadline <= latestDeadline)
+            .Where(invitation => reminding.Any(row => row.Id == invitation.Row.AssessmentId))
+            .Select(invitation => invitation.Row);
+    }
+
+    private Task Enqueue(Guid candidate, CancellationToken cancel) => transactions.Run(async db =>
+    {
+        // If two servers race, only one updates the row.
+        var awaiting = db.Candidates.Where(row => row.Id == candidate && row.AwaitsReminder);
+        if (await InvitationStore.ClearReminder(awaiting) == 1)
+        {
             db.Emails.Add(
-                EmailQueue.CreateRow(email, now, deadline - now, candidate: id, later: FollowUpEmailKind.Reminder));
+                EmailRow.ForCandidate(candidate, FollowUpEmailKind.Reminder, time.GetNow(), new PendingReminder()));
             await db.SaveChangesAsync();
-            return true;
-        }, cancel);
+        }
+    }, cancel);
 }
+
+/// <summary>The email that reminds a candidate of their deadline.</summary>
+public sealed record ReminderEmail(Addressee To) : EmailContent;

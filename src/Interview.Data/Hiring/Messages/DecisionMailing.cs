@@ -14,11 +14,15 @@ public sealed record DecisionMailing(Decision Decision, string Message, IReadOnl
     /// <summary>Whether a member has copied the message, to send it themselves.</summary>
     public bool IsCopied { get; init; }
 
-    /// <summary>Builds a candidate's email, or null if email isn't available.</summary>
-    public Func<Addressee, Email>? Write { get; init; }
+    /// <summary>Whether the site has a mail server.</summary>
+    public bool CanEmail { get; init; }
 
     /// <summary>Whether the decision is advance or decline, and the message can be emailed.</summary>
     public bool IsValid => Decision is Decision.Advance or Decision.Decline
         && !string.IsNullOrWhiteSpace(Message)
         && EmailedNames.IsText(Message, DecisionMessages.MaxMessageLength);
 }
+
+/// <summary>The email about a decision.</summary>
+/// <param name="Message">The team's message text.</param>
+public sealed record DecisionEmail(Addressee To, string Message) : EmailContent;

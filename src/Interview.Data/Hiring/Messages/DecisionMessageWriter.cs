@@ -13,10 +13,10 @@ namespace Interview.Data.Hiring.Messages;
 internal static class DecisionMessageWriter
 {
     /// <summary>Saves a message, queues its email if it has one, and logs it.</summary>
-    public static async Task Save(TeamContext context, DecisionStatus stage, DecisionMailing letter, byte[]? email)
+    public static async Task Save(TeamContext context, DecisionStatus stage, DecisionMailing letter, bool isEmailed)
     {
         var withoutEmail = letter.IsCopied ? (EmailState?)null : EmailState.NoServer;
-        var state = email is null ? withoutEmail : EmailState.Waiting;
+        var state = isEmailed ? EmailState.Waiting : withoutEmail;
         if (stage.Source.IsTest)
         {
             await InvitationStore.SetSentDecision(context.QueryCandidate(stage.Id), letter, state, context.Now);
@@ -31,7 +31,7 @@ internal static class DecisionMessageWriter
                 .SetProperty(row => row.DismissedDecision, (Decision?)null));
         }
 
-        await ReplaceQueuedEmail(context, stage, email);
+        await ReplaceQueuedEmail(context, stage, isEmailed);
         var sent = stage.Source.IsTest ? TeamAction.SentDecision : TeamAction.SentInterviewDecision;
         await Log(context, letter.IsCopied ? TeamAction.CopiedDecision : sent, stage);
     }
@@ -65,7 +65,7 @@ internal static class DecisionMessageWriter
         }
 
         var statuses = await DecisionStatusReader.ListUnredacted(context, queued.ConvertAll(email => email.Stage));
-        foreach (var status in statuses.Where(status => status.Sent?.Decision != status.RoleDecision))
+        foreach (var status in statuses.Where(status => !status.IsSentCurrent))
         {
             var email = queued.Find(email => email.Stage == status.Id)!;
             var row = context.Db.Emails.Where(other => other.Id == email.Id);
@@ -77,7 +77,24 @@ internal static class DecisionMessageWriter
             }
 
             await row.ExecuteDeleteAsync();
-            await Clear(context, status);
+            await Clear(context.Db, status.Record, status.InterviewId);
+        }
+    }
+
+    /// <summary>Takes back the message of an email that its sender found to be outdated.</summary>
+    public static async Task Cancel(InterviewDb db, EmailRow email, DateTimeOffset now)
+    {
+        var record = email.CandidateId!.Value;
+        if (await TeamContext.FindForCandidate(db, record, now) is not { } context)
+        {
+            return;
+        }
+
+        // A member may have replaced the email with a new message meanwhile, which has to stay.
+        await context.Lock();
+        if (await db.Emails.Where(row => row.Id == email.Id).ExecuteDeleteAsync() == 1)
+        {
+            await Clear(db, record, email.InterviewId);
         }
     }
 
@@ -95,9 +112,9 @@ internal static class DecisionMessageWriter
         };
     }
 
-    private static Task<int> Clear(TeamContext context, DecisionStatus stage) => stage.Source.IsTest
-        ? InvitationStore.ClearSentDecision(context.QueryCandidate(stage.Id))
-        : QueryInterview(context, stage).ExecuteUpdateAsync(rows => rows
+    private static Task<int> Clear(InterviewDb db, Guid record, Guid? interview) => interview is null
+        ? InvitationStore.ClearSentDecision(db.Candidates.Where(row => row.Id == record))
+        : db.LiveInterviews.Where(row => row.Id == interview).ExecuteUpdateAsync(rows => rows
             .SetProperty(row => row.SentDecision, (Decision?)null)
             .SetProperty(row => row.DecisionMessage, (string?)null)
             .SetProperty(row => row.DecisionSentAt, (DateTimeOffset?)null)
@@ -111,16 +128,15 @@ internal static class DecisionMessageWriter
         stage.Record,
         new AuditDetails { Detail = stage.Source.IsTest ? "" : stage.Source.Title, After = $"{stage.Decision}" });
 
-    private static async Task ReplaceQueuedEmail(TeamContext context, DecisionStatus stage, byte[]? email)
+    private static async Task ReplaceQueuedEmail(TeamContext context, DecisionStatus stage, bool isEmailed)
     {
         // Cancel the stage's queued follow-up emails, because an earlier decision must not arrive after this one.
         await context.Db.Emails
             .Where(row => row.CandidateId == stage.Record && row.InterviewId == stage.InterviewId && row.Later != null)
             .ExecuteDeleteAsync();
-        if (email is not null)
+        if (isEmailed)
         {
-            var queued = EmailQueue.CreateRow(
-                email, context.Now, EmailQueue.MaxLifetime, candidate: stage.Record, later: FollowUpEmailKind.Decision);
+            var queued = EmailRow.ForCandidate(stage.Record, FollowUpEmailKind.Decision, context.Now);
             context.Db.Emails.Add(queued with { InterviewId = stage.InterviewId });
         }
     }

@@ -10,11 +10,10 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Hiring.Messages;
 
 /// <summary>Tells candidates the decision on a test or an interview, with the team's message, not its reason.</summary>
-public sealed class DecisionMessages(TeamAuthorizer authorizer, EmailQueue queue, WrittenAnswers written)
+public sealed class DecisionMessages(TeamAuthorizer authorizer, WrittenAnswers written)
 {
     /// <summary>The maximum length of a decision message, in characters.</summary>
     public const int MaxMessageLength = 4000;
-
 
     /// <summary>Lists those of the given stages whose decision the member can see, or null if there's none.</summary>
     public Task<IReadOnlyList<DecisionRecipient>?> ListRecipients(
@@ -24,10 +23,8 @@ public sealed class DecisionMessages(TeamAuthorizer authorizer, EmailQueue queue
             var recipients = new List<DecisionRecipient>();
             foreach (var status in await ListStatuses(context, stageIds, cancel))
             {
-                var recipient = await LoadRecipient(context, status, cancel);
-
                 // With the key, a member could act as the candidate.
-                recipients.Add(recipient with { To = recipient.To with { Key = null } });
+                recipients.Add(await LoadRecipient(context, status, key: null, cancel));
             }
 
             return recipients.Count == 0 ? null : recipients;
@@ -59,15 +56,7 @@ public sealed class DecisionMessages(TeamAuthorizer authorizer, EmailQueue queue
             return await authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidMessage, cancel);
         }
 
-        var emails = await authorizer.Read(
-            user, teamId, TeamRight.Curate, context => BuildEmails(context, letter, cancel), cancel);
-        if (emails is null)
-        {
-            return TeamOutcome.NotFound;
-        }
-
-        return await authorizer.Write(
-            user, teamId, TeamRight.Curate, context => TellAll(context, letter, emails), cancel);
+        return await authorizer.Write(user, teamId, TeamRight.Curate, context => TellAll(context, letter), cancel);
     }
 
     /// <summary>Stops asking the team to tell these candidates, if they still have this decision.</summary>
@@ -89,6 +78,23 @@ public sealed class DecisionMessages(TeamAuthorizer authorizer, EmailQueue queue
             return statuses.Count == 0 ? TeamOutcome.NotFound : TeamOutcome.Succeeded;
         }, cancel);
 
+    /// <summary>Loads a queued email, or returns null if its decision is no longer the person's latest.</summary>
+    internal static async Task<DecisionEmail?> LoadEmail(
+        InterviewDb db, EmailEncryption encryption, EmailRow email, DateTimeOffset now)
+    {
+        var record = email.CandidateId!.Value;
+        if (await TeamContext.FindForCandidate(db, record, now) is not { } context
+            || await DecisionStatusReader.ListUnredacted(context, [email.InterviewId ?? record])
+                is not [{ IsSentCurrent: true } status])
+        {
+            return null;
+        }
+
+        var key = await db.Candidates.Where(row => row.Id == record).Select(row => row.LockedKey).SingleAsync();
+        var recipient = await LoadRecipient(context, status, encryption.Unprotect<string>(key), CancellationToken.None);
+        return recipient.HasEmail ? new DecisionEmail(recipient.To, status.Sent!.Message) : null;
+    }
+
     /// <summary>Deletes the messages to candidates who are being anonymized, since they may name them.</summary>
     internal static Task<int> RedactForInterviews(InterviewDb db, List<Guid> candidates) => db.LiveInterviews
         .Where(row => candidates.Contains(row.CandidateId))
@@ -107,8 +113,8 @@ public sealed class DecisionMessages(TeamAuthorizer authorizer, EmailQueue queue
         TeamContext context, IEnumerable<Guid> ids, CancellationToken cancel) =>
         new DecisionStatusReader(context, written, cancel).List([.. ids]);
 
-    private async Task<DecisionRecipient> LoadRecipient(
-        TeamContext context, DecisionStatus status, CancellationToken cancel)
+    private static async Task<DecisionRecipient> LoadRecipient(
+        TeamContext context, DecisionStatus status, string? key, CancellationToken cancel)
     {
         var record = await context.Db.Candidates.SingleAsync(row => row.Id == status.Record, cancel);
         if (string.IsNullOrEmpty(record.Email))
@@ -117,7 +123,7 @@ public sealed class DecisionMessages(TeamAuthorizer authorizer, EmailQueue queue
         }
 
         var test = await context.Db.Assessments.SingleAsync(row => row.Id == record.AssessmentId, cancel);
-        var to = await Addressee.Load(context.Db, test, record, queue.UnprotectKey(record.LockedKey), cancel);
+        var to = await Addressee.Load(context.Db, test, record, key, cancel);
         if (status.Source.IsTest)
         {
             return new DecisionRecipient(status, to, test.AdvanceMessage, test.DeclineMessage)
@@ -136,30 +142,45 @@ public sealed class DecisionMessages(TeamAuthorizer authorizer, EmailQueue queue
         };
     }
 
-    /// <summary>Builds the encrypted emails by stage, or returns null if the member sees none of them.</summary>
-    private async Task<Dictionary<Guid, byte[]>?> BuildEmails(
-        TeamContext context, DecisionMailing letter, CancellationToken cancel)
+    /// <summary>Returns the stages whose candidate gets an email.</summary>
+    private static async Task<HashSet<Guid>> ListEmailed(
+        InterviewDb db, DecisionMailing letter, List<DecisionStatus> statuses)
     {
-        var statuses = await ListStatuses(context, letter.Candidates, cancel);
-        var emails = new Dictionary<Guid, byte[]>();
-        foreach (var status in statuses.Where(_ => letter is { Write: not null, IsCopied: false }))
+        var emailed = new HashSet<Guid>();
+        if (!letter.CanEmail || letter.IsCopied)
         {
-            if (await LoadRecipient(context, status, cancel) is { HasEmail: true } recipient)
+            return emailed;
+        }
+
+        var records = statuses.ConvertAll(status => status.Record);
+        var withAddress = await db.Candidates
+            .Where(row => records.Contains(row.Id) && row.Email != null && row.Email != "")
+            .Select(row => row.Id)
+            .ToHashSetAsync();
+        foreach (var status in statuses)
+        {
+            if (withAddress.Contains(status.Record)
+                || await FindMergedEmail(db, status.Record, CancellationToken.None) is not null)
             {
-                emails[status.Id] = queue.Protect(letter.Write!(recipient.To));
+                emailed.Add(status.Id);
             }
         }
 
-        return statuses.Count == 0 ? null : emails;
+        return emailed;
     }
 
-    private async Task<TeamResult<int>> TellAll(
-        TeamContext context, DecisionMailing letter, Dictionary<Guid, byte[]> emails)
+    private async Task<TeamResult<int>> TellAll(TeamContext context, DecisionMailing letter)
     {
         await context.Lock();
         var statuses = await ListStatuses(context, letter.Candidates, CancellationToken.None);
+        if (statuses.Count == 0)
+        {
+            return TeamOutcome.NotFound;
+        }
+
+        var emailed = await ListEmailed(context.Db, letter, statuses);
         statuses.RemoveAll(status => !status.CanTell || status.Decision != letter.Decision || IsRepeat(status));
-        var emailCount = statuses.Count(status => emails.ContainsKey(status.Id));
+        var emailCount = statuses.Count(status => emailed.Contains(status.Id));
         if (emailCount > 0 && !await InvitationEmails.TryReserveQuota(context, emailCount, TeamAction.EmailedDecisions))
         {
             return TeamOutcome.TooManyDecisionEmails;
@@ -167,7 +188,7 @@ public sealed class DecisionMessages(TeamAuthorizer authorizer, EmailQueue queue
 
         foreach (var status in statuses)
         {
-            await DecisionMessageWriter.Save(context, status, letter, emails.GetValueOrDefault(status.Id));
+            await DecisionMessageWriter.Save(context, status, letter, emailed.Contains(status.Id));
         }
 
         foreach (var source in statuses.Select(status => status.Source).Distinct().Where(_ => letter.SavesAsTemplate))
@@ -178,7 +199,7 @@ public sealed class DecisionMessages(TeamAuthorizer authorizer, EmailQueue queue
         return statuses.Count;
 
         bool IsRepeat(DecisionStatus status) =>
-            !emails.ContainsKey(status.Id)
+            !emailed.Contains(status.Id)
             && (status.Sent?.Decision, status.Sent?.Message) == (letter.Decision, letter.Message)
             && (status.IsTold || !letter.IsCopied);
     }

@@ -26,7 +26,8 @@ public sealed record DecisionStatus(
     /// <summary>Whether a message can go out. An email goes out once, but a copied message may not have.</summary>
     public bool CanTell => IsLatest && (!IsTold || Sent!.Email is null);
 
-    internal Decision RoleDecision => Role?.Decision ?? Decision;
+    /// <summary>Whether the last message about this stage has the person's latest decision for the role.</summary>
+    internal bool IsSentCurrent => Sent?.Decision == (Role?.Decision ?? Decision);
 
     internal Guid? InterviewId => Source.IsTest ? null : Id;
 

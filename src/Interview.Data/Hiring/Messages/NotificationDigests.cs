@@ -12,14 +12,11 @@ public sealed class NotificationDigests(
     ITransactionRunner transactions,
     IDbContextFactory<InterviewDb> contexts,
     TimeProvider time,
-    EmailQueue emails,
     ILogger<NotificationDigests> log)
 {
     /// <summary>Queues a digest for each member with due notifications, exactly once across all servers.</summary>
-    /// <param name="write">
-    /// Builds the email, or returns null if there's nothing left to report or email isn't available.
-    /// </param>
-    public async Task SendDue(Func<Digest, Task<Email?>> write, CancellationToken cancel = default)
+    /// <param name="hasNews">Says whether there's anything left to report, and email is available.</param>
+    public async Task EnqueueDue(Func<Digest, Task<bool>> hasNews, CancellationToken cancel = default)
     {
         var now = time.GetNow();
         await using var db = await contexts.CreateDbContextAsync(cancel);
@@ -27,10 +24,10 @@ public sealed class NotificationDigests(
             .Select(row => new { row.TeamId, row.UserId }).ToListAsync(cancel);
         foreach (var (teamId, user) in due.Select(item => (item.TeamId, item.UserId)).Distinct())
         {
-            await WorkItem.Run(log, user, () => SendDigest(teamId, user), cancel);
+            await WorkItem.Run(log, user, () => EnqueueDigest(teamId, user), cancel);
         }
 
-        async Task SendDigest(Guid teamId, Guid user)
+        async Task EnqueueDigest(Guid teamId, Guid user)
         {
             var notices = await QueryNotices(db, teamId, user).OrderBy(row => row.Id).ToListAsync(cancel);
             var lastSentAt = await db.Members.Where(row => row.TeamId == teamId && row.UserId == user)
@@ -39,66 +36,62 @@ public sealed class NotificationDigests(
             // Recheck the due time, because a notice may have been added concurrently with the last email.
             if (notices.Exists(notice => TeamNotifications.ComputeDueTime(notice.Kind, lastSentAt, now) <= now))
             {
-                var digest = await LoadDigest(db, notices, cancel);
-                var email = digest is null ? null : await write(digest);
-                var encrypted = email is null ? null : emails.Protect(email);
-                await TryEnqueueDigest(notices, encrypted, cancel);
+                var counts = notices.CountBy(notice => (notice.Kind, notice.Subject))
+                    .Select(count => new Notice(count.Key.Kind, count.Key.Subject, count.Value));
+                var digest = await LoadDigest(db, teamId, user, counts);
+                await TryEnqueueDigest(notices, digest is not null && await hasNews(digest) ? digest : null, cancel);
             }
         }
     }
 
-    private static IQueryable<NoticeRow> QueryNotices(InterviewDb db, Guid teamId, Guid user) =>
-        db.Notices.Where(row => row.TeamId == teamId && row.UserId == user);
-
-    private static IQueryable<MemberRow> QueryRecipient(InterviewDb db, NoticeRow notice) =>
-        db.Members.Where(row => row.TeamId == notice.TeamId && row.UserId == notice.UserId);
-
     /// <summary>
     /// Loads the notifications that the member still wants. Returns null without a confirmed email address.
     /// </summary>
-    private static async Task<Digest?> LoadDigest(InterviewDb db, List<NoticeRow> notices, CancellationToken cancel)
+    internal static async Task<Digest?> LoadDigest(InterviewDb db, Guid teamId, Guid user, IEnumerable<Notice> notices)
     {
-        var user = notices[0].UserId;
-        var member = await QueryRecipient(db, notices[0]).SingleOrDefaultAsync(cancel);
+        var member = await QueryRecipient(db, teamId, user).SingleOrDefaultAsync();
         var address = await db.Accounts.Where(row => row.Id == user && row.EmailConfirmed && row.BlockedAt == null)
-            .Select(row => row.Email).SingleOrDefaultAsync(cancel);
+            .Select(row => row.Email).SingleOrDefaultAsync();
         if (member is null || address is null)
         {
             return null;
         }
 
         var subscriptions = NotificationPreferences.GetSubscriptions(member);
-        var wanted = notices
-            .Where(notice => subscriptions.HasFlag(notice.Kind))
-            .CountBy(notice => (notice.Kind, notice.Subject))
-            .Select(count => new Notice(count.Key.Kind, count.Key.Subject, count.Value));
-        return new Digest(user, member.TeamId, address, [.. wanted]);
+        return new Digest(user, teamId, address, [.. notices.Where(notice => subscriptions.HasFlag(notice.Kind))]);
     }
 
-    private Task<bool> TryEnqueueDigest(List<NoticeRow> notices, byte[]? email, CancellationToken cancel) =>
+    private static IQueryable<NoticeRow> QueryNotices(InterviewDb db, Guid teamId, Guid user) =>
+        db.Notices.Where(row => row.TeamId == teamId && row.UserId == user);
+
+    private static IQueryable<MemberRow> QueryRecipient(InterviewDb db, Guid teamId, Guid user) =>
+        db.Members.Where(row => row.TeamId == teamId && row.UserId == user);
+
+    private Task<bool> TryEnqueueDigest(List<NoticeRow> notices, Digest? digest, CancellationToken cancel) =>
         transactions.Run(async db =>
         {
             var first = notices[0];
             var ids = notices.ConvertAll(notice => notice.Id);
             var now = time.GetNow();
             var included = QueryNotices(db, first.TeamId, first.UserId).Where(row => ids.Contains(row.Id));
+            var member = QueryRecipient(db, first.TeamId, first.UserId);
 
             // Lock the member's row, so that if two servers race, the second finds nothing to send.
-            await QueryRecipient(db, first)
-                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.NotifiedAt, row => row.NotifiedAt));
+            await member.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.NotifiedAt, row => row.NotifiedAt));
             if (await included.CountAsync() != ids.Count)
             {
                 return false;
             }
 
             var deleted = await included.ExecuteDeleteAsync();
-            if (deleted == 0 || email is null)
+            if (deleted == 0 || digest is null)
             {
                 return false;
             }
 
-            await QueryRecipient(db, first).ExecuteUpdateAsync(rows => rows.SetProperty(row => row.NotifiedAt, now));
-            db.Emails.Add(EmailQueue.CreateRow(email, now, EmailQueue.MaxLifetime, account: first.UserId));
+            await member.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.NotifiedAt, now));
+            var pending = new PendingDigest(digest.TeamId, digest.Notices);
+            db.Emails.Add(EmailRow.ForAccount(digest.User, pending, now, EmailQueue.MaxLifetime));
             await db.SaveChangesAsync();
             return true;
         }, cancel);
@@ -109,7 +102,7 @@ public sealed class NotificationDigests(
 /// <param name="TeamId">The team.</param>
 /// <param name="Address">The member's confirmed address.</param>
 /// <param name="Notices">The events, oldest first.</param>
-public sealed record Digest(Guid User, Guid TeamId, string Address, ImmutableArray<Notice> Notices);
+public sealed record Digest(Guid User, Guid TeamId, string Address, ImmutableArray<Notice> Notices) : EmailContent;
 
 /// <summary>One kind of team event in an email digest, with its subject and count.</summary>
 /// <param name="Subject">The assessment, the question set, or the question.</param>

@@ -1,5 +1,6 @@
 using Interview.Data.Hiring.Interviewing;
 using Interview.Data.Hiring.Reports;
+using Interview.Data.Model;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Hiring.Webhooks;
@@ -32,6 +33,18 @@ internal static class DecisionEvents
         await Publish(context, [.. changes]);
     }
 
+    /// <summary>Returns the latest decision on a test or its interviews, or null if the record is gone.</summary>
+    public static async Task<Decision?> FindLatest(InterviewDb db, Guid record, DateTimeOffset now)
+    {
+        if (await TeamContext.FindForCandidate(db, record, now) is not { } context)
+        {
+            return null;
+        }
+
+        var latest = await LoadLatest(context, [record]);
+        return latest.GetValueOrDefault(record)?.Decision;
+    }
+
     private static async Task Publish(TeamContext context, List<Decided> events)
     {
         if (events.Count == 0 || !await WebhookEndpoints.QueryWithTrackers(context).AnyAsync())
@@ -40,11 +53,11 @@ internal static class DecisionEvents
         }
 
         var records = events.ConvertAll(decided => decided.Record);
-        var rows = await context.Db.Candidates.Where(row => records.Contains(row.Id)).ToDictionaryAsync(row => row.Id);
-        var latest = await LoadLatest(context, records);
-        foreach (var (record, decision, interview) in events.Where(decided => latest.ContainsKey(decided.Record)))
+        var tests = await context.Db.Candidates.Where(row => records.Contains(row.Id))
+            .ToDictionaryAsync(row => row.Id);
+        foreach (var (record, decision, interview) in events)
         {
-            await WebhookEvents.PublishDecision(context, rows[record], decision, interview, latest[record].Decision);
+            await WebhookEvents.PublishDecision(context, tests[record], decision, interview);
         }
     }
 

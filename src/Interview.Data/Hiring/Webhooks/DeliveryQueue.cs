@@ -70,6 +70,28 @@ public sealed class DeliveryQueue(
             cancel);
     }
 
+    /// <summary>
+    /// Writes a webhook's message for an attempt that starts now. The event keeps its own facts, but the latest
+    /// decision is the current one. Returns null if its candidate was deleted, and so has no latest decision.
+    /// </summary>
+    public async Task<DueDelivery?> WriteMessage(DueDelivery delivery, CancellationToken cancel = default)
+    {
+        var message = WebhookEvents.Parse(delivery.Body);
+        if (message is not { Type: WebhookEvents.CandidateDecided, Data.CandidateId: { } candidate })
+        {
+            return delivery;
+        }
+
+        await using var db = await contexts.CreateDbContextAsync(cancel);
+        if (await DecisionEvents.FindLatest(db, candidate, time.GetNow()) is not { } latest)
+        {
+            return null;
+        }
+
+        var data = message.Data with { LatestDecision = WebhookEvents.Format(latest) };
+        return delivery with { Body = WebhookEvents.Serialize(message with { Data = data }) };
+    }
+
     /// <summary>Records a delivery attempt's outcome, and schedules a retry if it failed and retries remain.</summary>
     /// <param name="delivery">The id of the delivery.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>

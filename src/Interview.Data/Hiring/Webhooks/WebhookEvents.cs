@@ -45,16 +45,11 @@ internal static class WebhookEvents
     public static Task Publish(InterviewDb db, string type, CandidateRow candidate, DateTimeOffset now) =>
         Publish(db, type, candidate, ToEventData(candidate), now);
 
-    /// <summary>Publishes the decision on a test or on one of its interviews, and the latest of them all.</summary>
-    public static Task PublishDecision(
-        TeamContext context, CandidateRow test, Decision decision, Guid? interview, Decision latest)
+    /// <summary>Publishes the decision on a test or on one of its interviews.</summary>
+    /// <remarks>The latest decision of them all is added when the message is sent.</remarks>
+    public static Task PublishDecision(TeamContext context, CandidateRow test, Decision decision, Guid? interview)
     {
-        var data = ToEventData(test) with
-        {
-            Decision = $"{decision}".ToLowerInvariant(),
-            InterviewId = interview,
-            LatestDecision = $"{latest}".ToLowerInvariant(),
-        };
+        var data = ToEventData(test) with { Decision = Format(decision), InterviewId = interview };
         return Publish(context.Db, CandidateDecided, test, data, context.Now);
     }
 
@@ -113,13 +108,19 @@ internal static class WebhookEvents
             Id = Guid.CreateVersion7(now),
             WebhookId = webhook,
             Event = type,
-            Body = JsonSerializer.Serialize(new WebhookMessage(type, now, data), Json),
+            Body = Serialize(new WebhookMessage(type, now, data)),
             CreatedAt = now,
             DueAt = due,
         };
 
+    public static string Serialize(WebhookMessage message) => JsonSerializer.Serialize(message, Json);
+
+    public static WebhookMessage Parse(string body) => JsonSerializer.Deserialize<WebhookMessage>(body, Json)!;
+
     /// <summary>Parses an event's payload.</summary>
-    public static WebhookData ParseData(string body) => JsonSerializer.Deserialize<WebhookMessage>(body, Json)!.Data;
+    public static WebhookData ParseData(string body) => Parse(body).Data;
+
+    public static string Format(Decision decision) => $"{decision}".ToLowerInvariant();
 
     private static WebhookData ToEventData(CandidateRow row) => new(row.AssessmentId, row.Id, row.ExternalId);
 

@@ -27,5 +27,5 @@ public sealed record WebhookData(
     [property: Description("In candidate.decided: advance, decline, or open.")] string? Decision = null,
     [property: Description("In invitation.updated: the new status.")] InvitationStatus? Status = null,
     [property: Description("In candidate.decided, if the decision is on an interview.")] Guid? InterviewId = null,
-    [property: Description("In candidate.decided: the latest decision on the test or its interviews.")]
+    [property: Description("In candidate.decided: the latest decision for the job when the message was sent.")]
     string? LatestDecision = null);

@@ -17,7 +17,7 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
     // If you encounter a merge conflict in the line below, it means you need to
     // discard one of the migration branches and recreate its migrations on top of
     // the other branch. See https://aka.ms/efcore-docs-migrations-conflicts for more info.
-    public override string LastMigrationId => "20270108171028_Format9";
+    public override string LastMigrationId => "20270109210059_Format10";
 
     protected override void BuildModel(ModelBuilder modelBuilder)
     {
@@ -142,7 +142,7 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .HasColumnType("timestamp with time zone")
                     .HasColumnName("at");
 
-                b.Property<Guid>("OrganizationId")
+                b.Property<Guid>("TeamId")
                     .HasColumnType("uuid")
                     .HasColumnName("organization_id");
 
@@ -172,14 +172,14 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .HasColumnType("text")
                     .HasColumnName("name");
 
-                b.Property<Guid>("OrganizationId")
-                    .HasColumnType("uuid")
-                    .HasColumnName("organization_id");
-
                 b.Property<string>("Scopes")
                     .IsRequired()
                     .HasColumnType("text")
                     .HasColumnName("scopes");
+
+                b.Property<Guid>("TeamId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("organization_id");
 
                 b.HasKey("Id")
                     .HasName("pk_api_keys");
@@ -188,7 +188,7 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .IsUnique()
                     .HasDatabaseName("ix_api_keys_key_hash");
 
-                b.HasIndex("OrganizationId")
+                b.HasIndex("TeamId")
                     .HasDatabaseName("ix_api_keys_organization_id");
 
                 b.ToTable("api_keys");
@@ -245,10 +245,6 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .HasColumnType("integer")
                     .HasColumnName("open_most");
 
-                b.Property<Guid>("OrganizationId")
-                    .HasColumnType("uuid")
-                    .HasColumnName("organization_id");
-
                 b.Property<double?>("PassingScore")
                     .HasColumnType("double precision")
                     .HasColumnName("passing_score");
@@ -260,6 +256,10 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                 b.Property<Guid>("SetId")
                     .HasColumnType("uuid")
                     .HasColumnName("set_id");
+
+                b.Property<Guid>("TeamId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("organization_id");
 
                 b.Property<int?>("UpdatedVersion")
                     .HasColumnType("integer")
@@ -363,7 +363,7 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .IsUnique()
                     .HasDatabaseName("ix_assessments_open_key_hash");
 
-                b.HasIndex("OrganizationId", "Id")
+                b.HasIndex("TeamId", "Id")
                     .HasDatabaseName("ix_assessments_organization_id_id");
 
                 b.ToTable("assessments");
@@ -380,7 +380,7 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .HasColumnType("timestamp with time zone")
                     .HasColumnName("at");
 
-                b.Property<int?>("Certainty")
+                b.Property<int?>("Confidence")
                     .HasColumnType("integer")
                     .HasColumnName("certainty");
 
@@ -393,13 +393,13 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .HasColumnType("integer")
                     .HasColumnName("hints");
 
+                b.Property<int?>("Index")
+                    .HasColumnType("integer")
+                    .HasColumnName("place");
+
                 b.Property<bool>("MovesSchedule")
                     .HasColumnType("boolean")
                     .HasColumnName("moves_schedule");
-
-                b.Property<int?>("Place")
-                    .HasColumnType("integer")
-                    .HasColumnName("place");
 
                 b.Property<string>("QuestionId")
                     .IsRequired()
@@ -446,7 +446,7 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                 b.HasKey("Id")
                     .HasName("pk_attempts");
 
-                b.HasIndex("SessionId", "Place", "Try")
+                b.HasIndex("SessionId", "Index", "Try")
                     .IsUnique()
                     .HasDatabaseName("ix_attempts_session_id_place_try");
 
@@ -454,7 +454,7 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .HasDatabaseName("ix_attempts_user_id_session_id_question_id")
                     .HasFilter("verdict IS NOT NULL");
 
-                b.HasIndex("UserId", "At", "SessionId", "Place", "Try", "QuestionId", "Score", "Certainty", "TookMs", "MovesSchedule")
+                b.HasIndex("UserId", "At", "SessionId", "Index", "Try", "QuestionId", "Score", "Confidence", "TookMs", "MovesSchedule")
                     .HasDatabaseName("ix_attempts_past");
 
                 b.ToTable("attempts");
@@ -462,7 +462,7 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
 
         modelBuilder.Entity("Interview.Data.Model.AuditEntryRow", b =>
             {
-                b.Property<Guid>("OrganizationId")
+                b.Property<Guid>("TeamId")
                     .HasColumnType("uuid")
                     .HasColumnName("organization_id");
 
@@ -470,7 +470,7 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .HasColumnType("uuid")
                     .HasColumnName("id");
 
-                b.Property<string>("Act")
+                b.Property<string>("Action")
                     .IsRequired()
                     .HasColumnType("text")
                     .HasColumnName("act");
@@ -516,7 +516,7 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .HasColumnType("uuid")
                     .HasColumnName("subject");
 
-                b.HasKey("OrganizationId", "Id")
+                b.HasKey("TeamId", "Id")
                     .HasName("pk_audit_entries");
 
                 b.HasIndex("AssessmentId", "At")
@@ -684,6 +684,14 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .HasColumnType("text")
                     .HasColumnName("name");
 
+                b.Property<string>("NotifiedGroup")
+                    .HasColumnType("text")
+                    .HasColumnName("told_group");
+
+                b.Property<string>("NotifiedResult")
+                    .HasColumnType("text")
+                    .HasColumnName("told_result");
+
                 b.Property<int>("Number")
                     .HasColumnType("integer")
                     .HasColumnName("number");
@@ -711,14 +719,6 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                 b.Property<Guid?>("SessionId")
                     .HasColumnType("uuid")
                     .HasColumnName("session_id");
-
-                b.Property<string>("ToldGroup")
-                    .HasColumnType("text")
-                    .HasColumnName("told_group");
-
-                b.Property<string>("ToldResult")
-                    .HasColumnType("text")
-                    .HasColumnName("told_result");
 
                 b.Property<string>("Tracker")
                     .HasColumnType("text")
@@ -895,7 +895,7 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .HasColumnType("text")
                     .HasColumnName("decision");
 
-                b.Property<bool>("IsRoundKnown")
+                b.Property<bool>("IsStageKnown")
                     .HasColumnType("boolean")
                     .HasColumnName("is_round_known");
 
@@ -1044,6 +1044,10 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .HasColumnType("uuid")
                     .HasColumnName("candidate_id");
 
+                b.Property<string>("Details")
+                    .HasColumnType("text")
+                    .HasColumnName("details");
+
                 b.Property<DateTimeOffset>("DueAt")
                     .HasColumnType("timestamp with time zone")
                     .HasColumnName("due_at");
@@ -1139,6 +1143,26 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .HasName("pk_evidence");
 
                 b.ToTable("evidence");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.GraderRow", b =>
+            {
+                b.Property<Guid>("AssessmentId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("assessment_id");
+
+                b.Property<Guid>("MemberId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("member_id");
+
+                b.Property<bool>("IsGrader")
+                    .HasColumnType("boolean")
+                    .HasColumnName("marks");
+
+                b.HasKey("AssessmentId", "MemberId")
+                    .HasName("pk_markers");
+
+                b.ToTable("markers");
             });
 
         modelBuilder.Entity("Interview.Data.Model.GroupCountRow", b =>
@@ -1237,53 +1261,6 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                 b.ToTable("interview_decisions");
             });
 
-        modelBuilder.Entity("Interview.Data.Model.ItemEventRow", b =>
-            {
-                b.Property<Guid>("ItemId")
-                    .HasColumnType("uuid")
-                    .HasColumnName("item_id");
-
-                b.Property<Guid>("Id")
-                    .HasColumnType("uuid")
-                    .HasColumnName("id");
-
-                b.Property<DateTimeOffset>("At")
-                    .HasColumnType("timestamp with time zone")
-                    .HasColumnName("at");
-
-                b.Property<Guid>("By")
-                    .HasColumnType("uuid")
-                    .HasColumnName("by");
-
-                b.Property<string>("Comment")
-                    .IsRequired()
-                    .HasColumnType("text")
-                    .HasColumnName("comment");
-
-                b.Property<string>("ContentHash")
-                    .IsRequired()
-                    .HasColumnType("text")
-                    .HasColumnName("content_hash");
-
-                b.Property<Guid>("OrganizationId")
-                    .HasColumnType("uuid")
-                    .HasColumnName("organization_id");
-
-                b.Property<string>("Source")
-                    .HasColumnType("text")
-                    .HasColumnName("source");
-
-                b.Property<string>("Step")
-                    .IsRequired()
-                    .HasColumnType("text")
-                    .HasColumnName("step");
-
-                b.HasKey("ItemId", "Id")
-                    .HasName("pk_item_events");
-
-                b.ToTable("item_events");
-            });
-
         modelBuilder.Entity("Interview.Data.Model.JoinRuleRow", b =>
             {
                 b.Property<Guid>("Id")
@@ -1296,10 +1273,6 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .HasColumnType("text")
                     .HasColumnName("domain");
 
-                b.Property<Guid>("OrganizationId")
-                    .HasColumnType("uuid")
-                    .HasColumnName("organization_id");
-
                 b.Property<string>("Provider")
                     .IsRequired()
                     .HasColumnType("text")
@@ -1310,49 +1283,21 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .HasColumnType("text")
                     .HasColumnName("role");
 
+                b.Property<Guid>("TeamId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("organization_id");
+
                 b.HasKey("Id")
                     .HasName("pk_join_rules");
 
                 b.HasIndex("Provider", "Domain")
                     .HasDatabaseName("ix_join_rules_provider_domain");
 
-                b.HasIndex("OrganizationId", "Provider", "Domain")
+                b.HasIndex("TeamId", "Provider", "Domain")
                     .IsUnique()
                     .HasDatabaseName("ix_join_rules_organization_id_provider_domain");
 
                 b.ToTable("join_rules");
-            });
-
-        modelBuilder.Entity("Interview.Data.Model.KeptItemRow", b =>
-            {
-                b.Property<Guid>("UserId")
-                    .HasColumnType("uuid")
-                    .HasColumnName("user_id");
-
-                b.Property<string>("Item")
-                    .HasColumnType("text")
-                    .HasColumnName("item");
-
-                b.Property<DateTimeOffset>("ChangedAt")
-                    .HasColumnType("timestamp with time zone")
-                    .HasColumnName("changed_at");
-
-                b.Property<bool>("IsBookmarked")
-                    .HasColumnType("boolean")
-                    .HasColumnName("is_bookmarked");
-
-                b.Property<bool>("IsRead")
-                    .HasColumnType("boolean")
-                    .HasColumnName("is_read");
-
-                b.Property<string>("Note")
-                    .HasColumnType("text")
-                    .HasColumnName("note");
-
-                b.HasKey("UserId", "Item")
-                    .HasName("pk_kept_items");
-
-                b.ToTable("kept_items");
             });
 
         modelBuilder.Entity("Interview.Data.Model.LiveInterviewRow", b =>
@@ -1435,7 +1380,7 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .HasColumnType("timestamp with time zone")
                     .HasColumnName("shown_at");
 
-                b.Property<int?>("ShownPlace")
+                b.Property<int?>("ShownIndex")
                     .HasColumnType("integer")
                     .HasColumnName("shown_place");
 
@@ -1469,26 +1414,6 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .HasDatabaseName("ix_live_interviews_set_id");
 
                 b.ToTable("live_interviews");
-            });
-
-        modelBuilder.Entity("Interview.Data.Model.MarkerRow", b =>
-            {
-                b.Property<Guid>("AssessmentId")
-                    .HasColumnType("uuid")
-                    .HasColumnName("assessment_id");
-
-                b.Property<Guid>("MemberId")
-                    .HasColumnType("uuid")
-                    .HasColumnName("member_id");
-
-                b.Property<bool>("Marks")
-                    .HasColumnType("boolean")
-                    .HasColumnName("marks");
-
-                b.HasKey("AssessmentId", "MemberId")
-                    .HasName("pk_markers");
-
-                b.ToTable("markers");
             });
 
         modelBuilder.Entity("Interview.Data.Model.MatchRow", b =>
@@ -1532,7 +1457,7 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .HasColumnType("integer")
                     .HasColumnName("moves");
 
-                b.Property<int>("Rounds")
+                b.Property<int>("Sessions")
                     .HasColumnType("integer")
                     .HasColumnName("rounds");
 
@@ -1661,13 +1586,13 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .HasColumnType("text")
                     .HasColumnName("report_text");
 
-                b.Property<Guid?>("RoundId")
-                    .HasColumnType("uuid")
-                    .HasColumnName("round_id");
-
                 b.Property<DateTimeOffset?>("SeenAt")
                     .HasColumnType("timestamp with time zone")
                     .HasColumnName("seen_at");
+
+                b.Property<Guid?>("SessionId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("round_id");
 
                 b.Property<bool>("WasLooking")
                     .HasColumnType("boolean")
@@ -1710,14 +1635,14 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .HasColumnType("text")
                     .HasColumnName("key_hash");
 
-                b.Property<Guid>("OrganizationId")
-                    .HasColumnType("uuid")
-                    .HasColumnName("organization_id");
-
                 b.Property<string>("Role")
                     .IsRequired()
                     .HasColumnType("text")
                     .HasColumnName("role");
+
+                b.Property<Guid>("TeamId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("organization_id");
 
                 b.HasKey("Id")
                     .HasName("pk_member_invitations");
@@ -1726,7 +1651,7 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .IsUnique()
                     .HasDatabaseName("ix_member_invitations_key_hash");
 
-                b.HasIndex("OrganizationId")
+                b.HasIndex("TeamId")
                     .HasDatabaseName("ix_member_invitations_organization_id");
 
                 b.ToTable("member_invitations");
@@ -1734,7 +1659,7 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
 
         modelBuilder.Entity("Interview.Data.Model.MemberRow", b =>
             {
-                b.Property<Guid>("OrganizationId")
+                b.Property<Guid>("TeamId")
                     .HasColumnType("uuid")
                     .HasColumnName("organization_id");
 
@@ -1750,20 +1675,20 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .HasColumnType("timestamp with time zone")
                     .HasColumnName("joined_at");
 
+                b.Property<DateTimeOffset?>("NotifiedAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("told_at");
+
                 b.Property<string>("Role")
                     .IsRequired()
                     .HasColumnType("text")
                     .HasColumnName("role");
 
-                b.Property<DateTimeOffset?>("ToldAt")
-                    .HasColumnType("timestamp with time zone")
-                    .HasColumnName("told_at");
-
                 b.Property<int?>("Wanted")
                     .HasColumnType("integer")
                     .HasColumnName("wanted");
 
-                b.HasKey("OrganizationId", "UserId")
+                b.HasKey("TeamId", "UserId")
                     .HasName("pk_members");
 
                 b.HasIndex("UserId")
@@ -1987,7 +1912,7 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
 
         modelBuilder.Entity("Interview.Data.Model.NoticeRow", b =>
             {
-                b.Property<Guid>("OrganizationId")
+                b.Property<Guid>("TeamId")
                     .HasColumnType("uuid")
                     .HasColumnName("organization_id");
 
@@ -2011,47 +1936,13 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .HasColumnType("uuid")
                     .HasColumnName("subject");
 
-                b.HasKey("OrganizationId", "UserId", "Id")
+                b.HasKey("TeamId", "UserId", "Id")
                     .HasName("pk_notices");
 
                 b.HasIndex("DueAt")
                     .HasDatabaseName("ix_notices_due_at");
 
                 b.ToTable("notices");
-            });
-
-        modelBuilder.Entity("Interview.Data.Model.OrganizationRow", b =>
-            {
-                b.Property<Guid>("Id")
-                    .ValueGeneratedOnAdd()
-                    .HasColumnType("uuid")
-                    .HasColumnName("id");
-
-                b.Property<DateTimeOffset>("CreatedAt")
-                    .HasColumnType("timestamp with time zone")
-                    .HasColumnName("created_at");
-
-                b.Property<bool>("LacksReservedQuestions")
-                    .HasColumnType("boolean")
-                    .HasColumnName("lacks_reserved_questions");
-
-                b.Property<string>("Name")
-                    .IsRequired()
-                    .HasColumnType("text")
-                    .HasColumnName("name");
-
-                b.Property<bool>("ReviewsSets")
-                    .HasColumnType("boolean")
-                    .HasColumnName("reviews_sets");
-
-                b.Property<bool>("SkipsQuestionApproval")
-                    .HasColumnType("boolean")
-                    .HasColumnName("skips_question_approval");
-
-                b.HasKey("Id")
-                    .HasName("pk_organizations");
-
-                b.ToTable("organizations");
             });
 
         modelBuilder.Entity("Interview.Data.Model.OwnPictureRow", b =>
@@ -2358,13 +2249,13 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .HasColumnType("boolean")
                     .HasColumnName("is_in_review");
 
-                b.Property<Guid>("OrganizationId")
-                    .HasColumnType("uuid")
-                    .HasColumnName("organization_id");
-
                 b.Property<string>("RequestedUpdate")
                     .HasColumnType("text")
                     .HasColumnName("requested_update");
+
+                b.Property<Guid>("TeamId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("organization_id");
 
                 b.Property<string>("Title")
                     .IsRequired()
@@ -2374,7 +2265,7 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                 b.HasKey("Id")
                     .HasName("pk_question_sets");
 
-                b.HasIndex("OrganizationId", "Id")
+                b.HasIndex("TeamId", "Id")
                     .HasDatabaseName("ix_question_sets_organization_id_id");
 
                 b.ToTable("question_sets");
@@ -2432,7 +2323,7 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .HasColumnType("text")
                     .HasColumnName("comment");
 
-                b.Property<string>("Marks")
+                b.Property<string>("Grades")
                     .IsRequired()
                     .HasColumnType("text")
                     .HasColumnName("marks");
@@ -2444,6 +2335,38 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .HasDatabaseName("ix_reviews_at");
 
                 b.ToTable("reviews");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.SavedItemRow", b =>
+            {
+                b.Property<Guid>("UserId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("user_id");
+
+                b.Property<string>("Item")
+                    .HasColumnType("text")
+                    .HasColumnName("item");
+
+                b.Property<DateTimeOffset>("ChangedAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("changed_at");
+
+                b.Property<bool>("IsBookmarked")
+                    .HasColumnType("boolean")
+                    .HasColumnName("is_bookmarked");
+
+                b.Property<bool>("IsRead")
+                    .HasColumnType("boolean")
+                    .HasColumnName("is_read");
+
+                b.Property<string>("Note")
+                    .HasColumnType("text")
+                    .HasColumnName("note");
+
+                b.HasKey("UserId", "Item")
+                    .HasName("pk_kept_items");
+
+                b.ToTable("kept_items");
             });
 
         modelBuilder.Entity("Interview.Data.Model.ScorecardRow", b =>
@@ -2488,7 +2411,7 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .HasColumnType("uuid")
                     .HasColumnName("session_id");
 
-                b.Property<int>("Place")
+                b.Property<int>("Index")
                     .HasColumnType("integer")
                     .HasColumnName("place");
 
@@ -2556,7 +2479,7 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .HasColumnType("integer")
                     .HasColumnName("set_row");
 
-                b.HasKey("SessionId", "Place")
+                b.HasKey("SessionId", "Index")
                     .HasName("pk_session_items");
 
                 b.ToTable("session_items");
@@ -2569,7 +2492,7 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .HasColumnType("uuid")
                     .HasColumnName("id");
 
-                b.Property<bool>("AsksCertainty")
+                b.Property<bool>("AsksConfidence")
                     .HasColumnType("boolean")
                     .HasColumnName("asks_certainty");
 
@@ -2689,7 +2612,7 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     {
                         b1.IsRequired();
 
-                        b1.Property<bool>("AsksCertainty")
+                        b1.Property<bool>("AsksConfidence")
                             .HasColumnType("boolean")
                             .HasColumnName("asks_certainty");
 
@@ -2742,7 +2665,7 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                 b.ToTable("settings");
             });
 
-        modelBuilder.Entity("Interview.Data.Model.ShortInterviewRow", b =>
+        modelBuilder.Entity("Interview.Data.Model.ShortMockRow", b =>
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
@@ -2758,7 +2681,7 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .HasColumnType("timestamp with time zone")
                     .HasColumnName("changed_at");
 
-                b.Property<string>("Curveball")
+                b.Property<string>("Drill")
                     .HasColumnType("text")
                     .HasColumnName("curveball");
 
@@ -2978,14 +2901,95 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                 b.ToTable("takes");
             });
 
-        modelBuilder.Entity("Interview.Data.Model.UserActRow", b =>
+        modelBuilder.Entity("Interview.Data.Model.TeamQuestionEventRow", b =>
+            {
+                b.Property<Guid>("QuestionId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("item_id");
+
+                b.Property<Guid>("Id")
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<DateTimeOffset>("At")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("at");
+
+                b.Property<Guid>("By")
+                    .HasColumnType("uuid")
+                    .HasColumnName("by");
+
+                b.Property<string>("Comment")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("comment");
+
+                b.Property<string>("ContentHash")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("content_hash");
+
+                b.Property<string>("Source")
+                    .HasColumnType("text")
+                    .HasColumnName("source");
+
+                b.Property<string>("Step")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("step");
+
+                b.Property<Guid>("TeamId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("organization_id");
+
+                b.HasKey("QuestionId", "Id")
+                    .HasName("pk_item_events");
+
+                b.ToTable("item_events");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.TeamRow", b =>
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
                     .HasColumnType("uuid")
                     .HasColumnName("id");
 
-                b.Property<string>("Act")
+                b.Property<DateTimeOffset>("CreatedAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("created_at");
+
+                b.Property<bool>("LacksReservedQuestions")
+                    .HasColumnType("boolean")
+                    .HasColumnName("lacks_reserved_questions");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("name");
+
+                b.Property<bool>("ReviewsSets")
+                    .HasColumnType("boolean")
+                    .HasColumnName("reviews_sets");
+
+                b.Property<bool>("SkipsQuestionApproval")
+                    .HasColumnType("boolean")
+                    .HasColumnName("skips_question_approval");
+
+                b.HasKey("Id")
+                    .HasName("pk_organizations");
+
+                b.ToTable("organizations");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.UserActionRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<string>("Action")
                     .IsRequired()
                     .HasColumnType("text")
                     .HasColumnName("act");
@@ -3052,14 +3056,14 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .HasColumnType("timestamp with time zone")
                     .HasColumnName("created_at");
 
-                b.Property<Guid>("OrganizationId")
-                    .HasColumnType("uuid")
-                    .HasColumnName("organization_id");
-
                 b.Property<string>("Secret")
                     .IsRequired()
                     .HasColumnType("text")
                     .HasColumnName("secret");
+
+                b.Property<Guid>("TeamId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("organization_id");
 
                 b.Property<string>("Tracker")
                     .HasColumnType("text")
@@ -3068,7 +3072,7 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                 b.HasKey("Id")
                     .HasName("pk_webhooks");
 
-                b.HasIndex("OrganizationId")
+                b.HasIndex("TeamId")
                     .HasDatabaseName("ix_webhooks_organization_id");
 
                 b.ToTable("webhooks");
@@ -3181,9 +3185,9 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
 
         modelBuilder.Entity("Interview.Data.Model.ApiAnswerRow", b =>
             {
-                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                b.HasOne("Interview.Data.Model.TeamRow", null)
                     .WithMany()
-                    .HasForeignKey("OrganizationId")
+                    .HasForeignKey("TeamId")
                     .OnDelete(DeleteBehavior.Cascade)
                     .IsRequired()
                     .HasConstraintName("fk_api_answers_organizations_organization_id");
@@ -3191,9 +3195,9 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
 
         modelBuilder.Entity("Interview.Data.Model.ApiKeyRow", b =>
             {
-                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                b.HasOne("Interview.Data.Model.TeamRow", null)
                     .WithMany()
-                    .HasForeignKey("OrganizationId")
+                    .HasForeignKey("TeamId")
                     .OnDelete(DeleteBehavior.Cascade)
                     .IsRequired()
                     .HasConstraintName("fk_api_keys_organizations_organization_id");
@@ -3201,9 +3205,9 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
 
         modelBuilder.Entity("Interview.Data.Model.AssessmentRow", b =>
             {
-                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                b.HasOne("Interview.Data.Model.TeamRow", null)
                     .WithMany()
-                    .HasForeignKey("OrganizationId")
+                    .HasForeignKey("TeamId")
                     .OnDelete(DeleteBehavior.Cascade)
                     .IsRequired()
                     .HasConstraintName("fk_assessments_organizations_organization_id");
@@ -3234,16 +3238,16 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
 
                 b.HasOne("Interview.Data.Model.SessionItemRow", null)
                     .WithMany()
-                    .HasForeignKey("SessionId", "Place")
+                    .HasForeignKey("SessionId", "Index")
                     .OnDelete(DeleteBehavior.Restrict)
                     .HasConstraintName("fk_attempts_session_items_session_id_place");
             });
 
         modelBuilder.Entity("Interview.Data.Model.AuditEntryRow", b =>
             {
-                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                b.HasOne("Interview.Data.Model.TeamRow", null)
                     .WithMany()
-                    .HasForeignKey("OrganizationId")
+                    .HasForeignKey("TeamId")
                     .OnDelete(DeleteBehavior.Cascade)
                     .IsRequired()
                     .HasConstraintName("fk_audit_entries_organizations_organization_id");
@@ -3378,6 +3382,16 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .HasConstraintName("fk_evidence_candidates_candidate_id");
             });
 
+        modelBuilder.Entity("Interview.Data.Model.GraderRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.AssessmentRow", null)
+                    .WithMany()
+                    .HasForeignKey("AssessmentId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_markers_assessments_assessment_id");
+            });
+
         modelBuilder.Entity("Interview.Data.Model.GroupCountRow", b =>
             {
                 b.HasOne("Interview.Data.Model.AssessmentRow", null)
@@ -3408,34 +3422,14 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .HasConstraintName("fk_interview_decisions_live_interviews_interview_id");
             });
 
-        modelBuilder.Entity("Interview.Data.Model.ItemEventRow", b =>
-            {
-                b.HasOne("Interview.Data.Model.OrganizationRow", null)
-                    .WithMany()
-                    .HasForeignKey("OrganizationId")
-                    .OnDelete(DeleteBehavior.Cascade)
-                    .IsRequired()
-                    .HasConstraintName("fk_item_events_organizations_organization_id");
-            });
-
         modelBuilder.Entity("Interview.Data.Model.JoinRuleRow", b =>
             {
-                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                b.HasOne("Interview.Data.Model.TeamRow", null)
                     .WithMany()
-                    .HasForeignKey("OrganizationId")
+                    .HasForeignKey("TeamId")
                     .OnDelete(DeleteBehavior.Cascade)
                     .IsRequired()
                     .HasConstraintName("fk_join_rules_organizations_organization_id");
-            });
-
-        modelBuilder.Entity("Interview.Data.Model.KeptItemRow", b =>
-            {
-                b.HasOne("Interview.Data.Model.UserRow", null)
-                    .WithMany()
-                    .HasForeignKey("UserId")
-                    .OnDelete(DeleteBehavior.Restrict)
-                    .IsRequired()
-                    .HasConstraintName("fk_kept_items_users_user_id");
             });
 
         modelBuilder.Entity("Interview.Data.Model.LiveInterviewRow", b =>
@@ -3446,16 +3440,6 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .OnDelete(DeleteBehavior.Cascade)
                     .IsRequired()
                     .HasConstraintName("fk_live_interviews_candidates_candidate_id");
-            });
-
-        modelBuilder.Entity("Interview.Data.Model.MarkerRow", b =>
-            {
-                b.HasOne("Interview.Data.Model.AssessmentRow", null)
-                    .WithMany()
-                    .HasForeignKey("AssessmentId")
-                    .OnDelete(DeleteBehavior.Cascade)
-                    .IsRequired()
-                    .HasConstraintName("fk_markers_assessments_assessment_id");
             });
 
         modelBuilder.Entity("Interview.Data.Model.MatchSeatRow", b =>
@@ -3479,9 +3463,9 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
 
         modelBuilder.Entity("Interview.Data.Model.MemberInvitationRow", b =>
             {
-                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                b.HasOne("Interview.Data.Model.TeamRow", null)
                     .WithMany()
-                    .HasForeignKey("OrganizationId")
+                    .HasForeignKey("TeamId")
                     .OnDelete(DeleteBehavior.Cascade)
                     .IsRequired()
                     .HasConstraintName("fk_member_invitations_organizations_organization_id");
@@ -3489,9 +3473,9 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
 
         modelBuilder.Entity("Interview.Data.Model.MemberRow", b =>
             {
-                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                b.HasOne("Interview.Data.Model.TeamRow", null)
                     .WithMany()
-                    .HasForeignKey("OrganizationId")
+                    .HasForeignKey("TeamId")
                     .OnDelete(DeleteBehavior.Cascade)
                     .IsRequired()
                     .HasConstraintName("fk_members_organizations_organization_id");
@@ -3553,7 +3537,7 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
             {
                 b.HasOne("Interview.Data.Model.MemberRow", null)
                     .WithMany()
-                    .HasForeignKey("OrganizationId", "UserId")
+                    .HasForeignKey("TeamId", "UserId")
                     .OnDelete(DeleteBehavior.Cascade)
                     .IsRequired()
                     .HasConstraintName("fk_notices_members_organization_id_user_id");
@@ -3581,9 +3565,9 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
 
         modelBuilder.Entity("Interview.Data.Model.QuestionSetRow", b =>
             {
-                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                b.HasOne("Interview.Data.Model.TeamRow", null)
                     .WithMany()
-                    .HasForeignKey("OrganizationId")
+                    .HasForeignKey("TeamId")
                     .OnDelete(DeleteBehavior.Cascade)
                     .IsRequired()
                     .HasConstraintName("fk_question_sets_organizations_organization_id");
@@ -3607,6 +3591,16 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .OnDelete(DeleteBehavior.Cascade)
                     .IsRequired()
                     .HasConstraintName("fk_reviews_candidates_candidate_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.SavedItemRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.UserRow", null)
+                    .WithMany()
+                    .HasForeignKey("UserId")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .IsRequired()
+                    .HasConstraintName("fk_kept_items_users_user_id");
             });
 
         modelBuilder.Entity("Interview.Data.Model.ScorecardRow", b =>
@@ -3666,7 +3660,7 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .HasConstraintName("fk_settings_users_user_id");
             });
 
-        modelBuilder.Entity("Interview.Data.Model.ShortInterviewRow", b =>
+        modelBuilder.Entity("Interview.Data.Model.ShortMockRow", b =>
             {
                 b.HasOne("Interview.Data.Model.UserRow", null)
                     .WithMany()
@@ -3706,11 +3700,21 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .HasConstraintName("fk_takes_users_user_id");
             });
 
+        modelBuilder.Entity("Interview.Data.Model.TeamQuestionEventRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.TeamRow", null)
+                    .WithMany()
+                    .HasForeignKey("TeamId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_item_events_organizations_organization_id");
+            });
+
         modelBuilder.Entity("Interview.Data.Model.WebhookRow", b =>
             {
-                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                b.HasOne("Interview.Data.Model.TeamRow", null)
                     .WithMany()
-                    .HasForeignKey("OrganizationId")
+                    .HasForeignKey("TeamId")
                     .OnDelete(DeleteBehavior.Cascade)
                     .IsRequired()
                     .HasConstraintName("fk_webhooks_organizations_organization_id");

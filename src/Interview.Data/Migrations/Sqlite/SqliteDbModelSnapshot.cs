@@ -16,7 +16,7 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
     // If you encounter a merge conflict in the line below, it means you need to
     // discard one of the migration branches and recreate its migrations on top of
     // the other branch. See https://aka.ms/efcore-docs-migrations-conflicts for more info.
-    public override string LastMigrationId => "20270108171024_Format9";
+    public override string LastMigrationId => "20270109210050_Format10";
 
     protected override void BuildModel(ModelBuilder modelBuilder)
     {
@@ -137,7 +137,7 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasColumnType("INTEGER")
                     .HasColumnName("at");
 
-                b.Property<Guid>("OrganizationId")
+                b.Property<Guid>("TeamId")
                     .HasColumnType("TEXT")
                     .HasColumnName("organization_id");
 
@@ -167,14 +167,14 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasColumnType("TEXT")
                     .HasColumnName("name");
 
-                b.Property<Guid>("OrganizationId")
-                    .HasColumnType("TEXT")
-                    .HasColumnName("organization_id");
-
                 b.Property<string>("Scopes")
                     .IsRequired()
                     .HasColumnType("TEXT")
                     .HasColumnName("scopes");
+
+                b.Property<Guid>("TeamId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("organization_id");
 
                 b.HasKey("Id")
                     .HasName("pk_api_keys");
@@ -183,7 +183,7 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .IsUnique()
                     .HasDatabaseName("ix_api_keys_key_hash");
 
-                b.HasIndex("OrganizationId")
+                b.HasIndex("TeamId")
                     .HasDatabaseName("ix_api_keys_organization_id");
 
                 b.ToTable("api_keys");
@@ -240,10 +240,6 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasColumnType("INTEGER")
                     .HasColumnName("open_most");
 
-                b.Property<Guid>("OrganizationId")
-                    .HasColumnType("TEXT")
-                    .HasColumnName("organization_id");
-
                 b.Property<double?>("PassingScore")
                     .HasColumnType("REAL")
                     .HasColumnName("passing_score");
@@ -255,6 +251,10 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                 b.Property<Guid>("SetId")
                     .HasColumnType("TEXT")
                     .HasColumnName("set_id");
+
+                b.Property<Guid>("TeamId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("organization_id");
 
                 b.Property<int?>("UpdatedVersion")
                     .HasColumnType("INTEGER")
@@ -358,7 +358,7 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .IsUnique()
                     .HasDatabaseName("ix_assessments_open_key_hash");
 
-                b.HasIndex("OrganizationId", "Id")
+                b.HasIndex("TeamId", "Id")
                     .HasDatabaseName("ix_assessments_organization_id_id");
 
                 b.ToTable("assessments");
@@ -375,7 +375,7 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasColumnType("INTEGER")
                     .HasColumnName("at");
 
-                b.Property<int?>("Certainty")
+                b.Property<int?>("Confidence")
                     .HasColumnType("INTEGER")
                     .HasColumnName("certainty");
 
@@ -388,13 +388,13 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasColumnType("INTEGER")
                     .HasColumnName("hints");
 
+                b.Property<int?>("Index")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("place");
+
                 b.Property<bool>("MovesSchedule")
                     .HasColumnType("INTEGER")
                     .HasColumnName("moves_schedule");
-
-                b.Property<int?>("Place")
-                    .HasColumnType("INTEGER")
-                    .HasColumnName("place");
 
                 b.Property<string>("QuestionId")
                     .IsRequired()
@@ -441,7 +441,7 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                 b.HasKey("Id")
                     .HasName("pk_attempts");
 
-                b.HasIndex("SessionId", "Place", "Try")
+                b.HasIndex("SessionId", "Index", "Try")
                     .IsUnique()
                     .HasDatabaseName("ix_attempts_session_id_place_try");
 
@@ -449,7 +449,7 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasDatabaseName("ix_attempts_user_id_session_id_question_id")
                     .HasFilter("verdict IS NOT NULL");
 
-                b.HasIndex("UserId", "At", "SessionId", "Place", "Try", "QuestionId", "Score", "Certainty", "TookMs", "MovesSchedule")
+                b.HasIndex("UserId", "At", "SessionId", "Index", "Try", "QuestionId", "Score", "Confidence", "TookMs", "MovesSchedule")
                     .HasDatabaseName("ix_attempts_past");
 
                 b.ToTable("attempts");
@@ -457,7 +457,7 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
 
         modelBuilder.Entity("Interview.Data.Model.AuditEntryRow", b =>
             {
-                b.Property<Guid>("OrganizationId")
+                b.Property<Guid>("TeamId")
                     .HasColumnType("TEXT")
                     .HasColumnName("organization_id");
 
@@ -465,7 +465,7 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasColumnType("TEXT")
                     .HasColumnName("id");
 
-                b.Property<string>("Act")
+                b.Property<string>("Action")
                     .IsRequired()
                     .HasColumnType("TEXT")
                     .HasColumnName("act");
@@ -511,7 +511,7 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasColumnType("TEXT")
                     .HasColumnName("subject");
 
-                b.HasKey("OrganizationId", "Id")
+                b.HasKey("TeamId", "Id")
                     .HasName("pk_audit_entries");
 
                 b.HasIndex("AssessmentId", "At")
@@ -679,6 +679,14 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasColumnType("TEXT")
                     .HasColumnName("name");
 
+                b.Property<string>("NotifiedGroup")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("told_group");
+
+                b.Property<string>("NotifiedResult")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("told_result");
+
                 b.Property<int>("Number")
                     .HasColumnType("INTEGER")
                     .HasColumnName("number");
@@ -706,14 +714,6 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                 b.Property<Guid?>("SessionId")
                     .HasColumnType("TEXT")
                     .HasColumnName("session_id");
-
-                b.Property<string>("ToldGroup")
-                    .HasColumnType("TEXT")
-                    .HasColumnName("told_group");
-
-                b.Property<string>("ToldResult")
-                    .HasColumnType("TEXT")
-                    .HasColumnName("told_result");
 
                 b.Property<string>("Tracker")
                     .HasColumnType("TEXT")
@@ -890,7 +890,7 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasColumnType("TEXT")
                     .HasColumnName("decision");
 
-                b.Property<bool>("IsRoundKnown")
+                b.Property<bool>("IsStageKnown")
                     .HasColumnType("INTEGER")
                     .HasColumnName("is_round_known");
 
@@ -1039,6 +1039,10 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasColumnType("TEXT")
                     .HasColumnName("candidate_id");
 
+                b.Property<string>("Details")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("details");
+
                 b.Property<long>("DueAt")
                     .HasColumnType("INTEGER")
                     .HasColumnName("due_at");
@@ -1134,6 +1138,26 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasName("pk_evidence");
 
                 b.ToTable("evidence");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.GraderRow", b =>
+            {
+                b.Property<Guid>("AssessmentId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("assessment_id");
+
+                b.Property<Guid>("MemberId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("member_id");
+
+                b.Property<bool>("IsGrader")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("marks");
+
+                b.HasKey("AssessmentId", "MemberId")
+                    .HasName("pk_markers");
+
+                b.ToTable("markers");
             });
 
         modelBuilder.Entity("Interview.Data.Model.GroupCountRow", b =>
@@ -1232,53 +1256,6 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                 b.ToTable("interview_decisions");
             });
 
-        modelBuilder.Entity("Interview.Data.Model.ItemEventRow", b =>
-            {
-                b.Property<Guid>("ItemId")
-                    .HasColumnType("TEXT")
-                    .HasColumnName("item_id");
-
-                b.Property<Guid>("Id")
-                    .HasColumnType("TEXT")
-                    .HasColumnName("id");
-
-                b.Property<long>("At")
-                    .HasColumnType("INTEGER")
-                    .HasColumnName("at");
-
-                b.Property<Guid>("By")
-                    .HasColumnType("TEXT")
-                    .HasColumnName("by");
-
-                b.Property<string>("Comment")
-                    .IsRequired()
-                    .HasColumnType("TEXT")
-                    .HasColumnName("comment");
-
-                b.Property<string>("ContentHash")
-                    .IsRequired()
-                    .HasColumnType("TEXT")
-                    .HasColumnName("content_hash");
-
-                b.Property<Guid>("OrganizationId")
-                    .HasColumnType("TEXT")
-                    .HasColumnName("organization_id");
-
-                b.Property<string>("Source")
-                    .HasColumnType("TEXT")
-                    .HasColumnName("source");
-
-                b.Property<string>("Step")
-                    .IsRequired()
-                    .HasColumnType("TEXT")
-                    .HasColumnName("step");
-
-                b.HasKey("ItemId", "Id")
-                    .HasName("pk_item_events");
-
-                b.ToTable("item_events");
-            });
-
         modelBuilder.Entity("Interview.Data.Model.JoinRuleRow", b =>
             {
                 b.Property<Guid>("Id")
@@ -1291,10 +1268,6 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasColumnType("TEXT")
                     .HasColumnName("domain");
 
-                b.Property<Guid>("OrganizationId")
-                    .HasColumnType("TEXT")
-                    .HasColumnName("organization_id");
-
                 b.Property<string>("Provider")
                     .IsRequired()
                     .HasColumnType("TEXT")
@@ -1305,49 +1278,21 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasColumnType("TEXT")
                     .HasColumnName("role");
 
+                b.Property<Guid>("TeamId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("organization_id");
+
                 b.HasKey("Id")
                     .HasName("pk_join_rules");
 
                 b.HasIndex("Provider", "Domain")
                     .HasDatabaseName("ix_join_rules_provider_domain");
 
-                b.HasIndex("OrganizationId", "Provider", "Domain")
+                b.HasIndex("TeamId", "Provider", "Domain")
                     .IsUnique()
                     .HasDatabaseName("ix_join_rules_organization_id_provider_domain");
 
                 b.ToTable("join_rules");
-            });
-
-        modelBuilder.Entity("Interview.Data.Model.KeptItemRow", b =>
-            {
-                b.Property<Guid>("UserId")
-                    .HasColumnType("TEXT")
-                    .HasColumnName("user_id");
-
-                b.Property<string>("Item")
-                    .HasColumnType("TEXT")
-                    .HasColumnName("item");
-
-                b.Property<long>("ChangedAt")
-                    .HasColumnType("INTEGER")
-                    .HasColumnName("changed_at");
-
-                b.Property<bool>("IsBookmarked")
-                    .HasColumnType("INTEGER")
-                    .HasColumnName("is_bookmarked");
-
-                b.Property<bool>("IsRead")
-                    .HasColumnType("INTEGER")
-                    .HasColumnName("is_read");
-
-                b.Property<string>("Note")
-                    .HasColumnType("TEXT")
-                    .HasColumnName("note");
-
-                b.HasKey("UserId", "Item")
-                    .HasName("pk_kept_items");
-
-                b.ToTable("kept_items");
             });
 
         modelBuilder.Entity("Interview.Data.Model.LiveInterviewRow", b =>
@@ -1430,7 +1375,7 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasColumnType("INTEGER")
                     .HasColumnName("shown_at");
 
-                b.Property<int?>("ShownPlace")
+                b.Property<int?>("ShownIndex")
                     .HasColumnType("INTEGER")
                     .HasColumnName("shown_place");
 
@@ -1464,26 +1409,6 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasDatabaseName("ix_live_interviews_set_id");
 
                 b.ToTable("live_interviews");
-            });
-
-        modelBuilder.Entity("Interview.Data.Model.MarkerRow", b =>
-            {
-                b.Property<Guid>("AssessmentId")
-                    .HasColumnType("TEXT")
-                    .HasColumnName("assessment_id");
-
-                b.Property<Guid>("MemberId")
-                    .HasColumnType("TEXT")
-                    .HasColumnName("member_id");
-
-                b.Property<bool>("Marks")
-                    .HasColumnType("INTEGER")
-                    .HasColumnName("marks");
-
-                b.HasKey("AssessmentId", "MemberId")
-                    .HasName("pk_markers");
-
-                b.ToTable("markers");
             });
 
         modelBuilder.Entity("Interview.Data.Model.MatchRow", b =>
@@ -1527,7 +1452,7 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasColumnType("INTEGER")
                     .HasColumnName("moves");
 
-                b.Property<int>("Rounds")
+                b.Property<int>("Sessions")
                     .HasColumnType("INTEGER")
                     .HasColumnName("rounds");
 
@@ -1656,13 +1581,13 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasColumnType("TEXT")
                     .HasColumnName("report_text");
 
-                b.Property<Guid?>("RoundId")
-                    .HasColumnType("TEXT")
-                    .HasColumnName("round_id");
-
                 b.Property<long?>("SeenAt")
                     .HasColumnType("INTEGER")
                     .HasColumnName("seen_at");
+
+                b.Property<Guid?>("SessionId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("round_id");
 
                 b.Property<bool>("WasLooking")
                     .HasColumnType("INTEGER")
@@ -1705,14 +1630,14 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasColumnType("TEXT")
                     .HasColumnName("key_hash");
 
-                b.Property<Guid>("OrganizationId")
-                    .HasColumnType("TEXT")
-                    .HasColumnName("organization_id");
-
                 b.Property<string>("Role")
                     .IsRequired()
                     .HasColumnType("TEXT")
                     .HasColumnName("role");
+
+                b.Property<Guid>("TeamId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("organization_id");
 
                 b.HasKey("Id")
                     .HasName("pk_member_invitations");
@@ -1721,7 +1646,7 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .IsUnique()
                     .HasDatabaseName("ix_member_invitations_key_hash");
 
-                b.HasIndex("OrganizationId")
+                b.HasIndex("TeamId")
                     .HasDatabaseName("ix_member_invitations_organization_id");
 
                 b.ToTable("member_invitations");
@@ -1729,7 +1654,7 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
 
         modelBuilder.Entity("Interview.Data.Model.MemberRow", b =>
             {
-                b.Property<Guid>("OrganizationId")
+                b.Property<Guid>("TeamId")
                     .HasColumnType("TEXT")
                     .HasColumnName("organization_id");
 
@@ -1745,20 +1670,20 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasColumnType("INTEGER")
                     .HasColumnName("joined_at");
 
+                b.Property<long?>("NotifiedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("told_at");
+
                 b.Property<string>("Role")
                     .IsRequired()
                     .HasColumnType("TEXT")
                     .HasColumnName("role");
 
-                b.Property<long?>("ToldAt")
-                    .HasColumnType("INTEGER")
-                    .HasColumnName("told_at");
-
                 b.Property<int?>("Wanted")
                     .HasColumnType("INTEGER")
                     .HasColumnName("wanted");
 
-                b.HasKey("OrganizationId", "UserId")
+                b.HasKey("TeamId", "UserId")
                     .HasName("pk_members");
 
                 b.HasIndex("UserId")
@@ -1982,7 +1907,7 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
 
         modelBuilder.Entity("Interview.Data.Model.NoticeRow", b =>
             {
-                b.Property<Guid>("OrganizationId")
+                b.Property<Guid>("TeamId")
                     .HasColumnType("TEXT")
                     .HasColumnName("organization_id");
 
@@ -2006,47 +1931,13 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasColumnType("TEXT")
                     .HasColumnName("subject");
 
-                b.HasKey("OrganizationId", "UserId", "Id")
+                b.HasKey("TeamId", "UserId", "Id")
                     .HasName("pk_notices");
 
                 b.HasIndex("DueAt")
                     .HasDatabaseName("ix_notices_due_at");
 
                 b.ToTable("notices");
-            });
-
-        modelBuilder.Entity("Interview.Data.Model.OrganizationRow", b =>
-            {
-                b.Property<Guid>("Id")
-                    .ValueGeneratedOnAdd()
-                    .HasColumnType("TEXT")
-                    .HasColumnName("id");
-
-                b.Property<long>("CreatedAt")
-                    .HasColumnType("INTEGER")
-                    .HasColumnName("created_at");
-
-                b.Property<bool>("LacksReservedQuestions")
-                    .HasColumnType("INTEGER")
-                    .HasColumnName("lacks_reserved_questions");
-
-                b.Property<string>("Name")
-                    .IsRequired()
-                    .HasColumnType("TEXT")
-                    .HasColumnName("name");
-
-                b.Property<bool>("ReviewsSets")
-                    .HasColumnType("INTEGER")
-                    .HasColumnName("reviews_sets");
-
-                b.Property<bool>("SkipsQuestionApproval")
-                    .HasColumnType("INTEGER")
-                    .HasColumnName("skips_question_approval");
-
-                b.HasKey("Id")
-                    .HasName("pk_organizations");
-
-                b.ToTable("organizations");
             });
 
         modelBuilder.Entity("Interview.Data.Model.OwnPictureRow", b =>
@@ -2353,13 +2244,13 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasColumnType("INTEGER")
                     .HasColumnName("is_in_review");
 
-                b.Property<Guid>("OrganizationId")
-                    .HasColumnType("TEXT")
-                    .HasColumnName("organization_id");
-
                 b.Property<string>("RequestedUpdate")
                     .HasColumnType("TEXT")
                     .HasColumnName("requested_update");
+
+                b.Property<Guid>("TeamId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("organization_id");
 
                 b.Property<string>("Title")
                     .IsRequired()
@@ -2369,7 +2260,7 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                 b.HasKey("Id")
                     .HasName("pk_question_sets");
 
-                b.HasIndex("OrganizationId", "Id")
+                b.HasIndex("TeamId", "Id")
                     .HasDatabaseName("ix_question_sets_organization_id_id");
 
                 b.ToTable("question_sets");
@@ -2427,7 +2318,7 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasColumnType("TEXT")
                     .HasColumnName("comment");
 
-                b.Property<string>("Marks")
+                b.Property<string>("Grades")
                     .IsRequired()
                     .HasColumnType("TEXT")
                     .HasColumnName("marks");
@@ -2439,6 +2330,38 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasDatabaseName("ix_reviews_at");
 
                 b.ToTable("reviews");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.SavedItemRow", b =>
+            {
+                b.Property<Guid>("UserId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("user_id");
+
+                b.Property<string>("Item")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("item");
+
+                b.Property<long>("ChangedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("changed_at");
+
+                b.Property<bool>("IsBookmarked")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("is_bookmarked");
+
+                b.Property<bool>("IsRead")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("is_read");
+
+                b.Property<string>("Note")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("note");
+
+                b.HasKey("UserId", "Item")
+                    .HasName("pk_kept_items");
+
+                b.ToTable("kept_items");
             });
 
         modelBuilder.Entity("Interview.Data.Model.ScorecardRow", b =>
@@ -2483,7 +2406,7 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasColumnType("TEXT")
                     .HasColumnName("session_id");
 
-                b.Property<int>("Place")
+                b.Property<int>("Index")
                     .HasColumnType("INTEGER")
                     .HasColumnName("place");
 
@@ -2551,7 +2474,7 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasColumnType("INTEGER")
                     .HasColumnName("set_row");
 
-                b.HasKey("SessionId", "Place")
+                b.HasKey("SessionId", "Index")
                     .HasName("pk_session_items");
 
                 b.ToTable("session_items");
@@ -2564,7 +2487,7 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasColumnType("TEXT")
                     .HasColumnName("id");
 
-                b.Property<bool>("AsksCertainty")
+                b.Property<bool>("AsksConfidence")
                     .HasColumnType("INTEGER")
                     .HasColumnName("asks_certainty");
 
@@ -2684,7 +2607,7 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     {
                         b1.IsRequired();
 
-                        b1.Property<bool>("AsksCertainty")
+                        b1.Property<bool>("AsksConfidence")
                             .HasColumnType("INTEGER")
                             .HasColumnName("asks_certainty");
 
@@ -2737,7 +2660,7 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                 b.ToTable("settings");
             });
 
-        modelBuilder.Entity("Interview.Data.Model.ShortInterviewRow", b =>
+        modelBuilder.Entity("Interview.Data.Model.ShortMockRow", b =>
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
@@ -2753,7 +2676,7 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasColumnType("INTEGER")
                     .HasColumnName("changed_at");
 
-                b.Property<string>("Curveball")
+                b.Property<string>("Drill")
                     .HasColumnType("TEXT")
                     .HasColumnName("curveball");
 
@@ -2973,14 +2896,95 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                 b.ToTable("takes");
             });
 
-        modelBuilder.Entity("Interview.Data.Model.UserActRow", b =>
+        modelBuilder.Entity("Interview.Data.Model.TeamQuestionEventRow", b =>
+            {
+                b.Property<Guid>("QuestionId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("item_id");
+
+                b.Property<Guid>("Id")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("at");
+
+                b.Property<Guid>("By")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("by");
+
+                b.Property<string>("Comment")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("comment");
+
+                b.Property<string>("ContentHash")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("content_hash");
+
+                b.Property<string>("Source")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("source");
+
+                b.Property<string>("Step")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("step");
+
+                b.Property<Guid>("TeamId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("organization_id");
+
+                b.HasKey("QuestionId", "Id")
+                    .HasName("pk_item_events");
+
+                b.ToTable("item_events");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.TeamRow", b =>
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
                     .HasColumnType("TEXT")
                     .HasColumnName("id");
 
-                b.Property<string>("Act")
+                b.Property<long>("CreatedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("created_at");
+
+                b.Property<bool>("LacksReservedQuestions")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("lacks_reserved_questions");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("name");
+
+                b.Property<bool>("ReviewsSets")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("reviews_sets");
+
+                b.Property<bool>("SkipsQuestionApproval")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("skips_question_approval");
+
+                b.HasKey("Id")
+                    .HasName("pk_organizations");
+
+                b.ToTable("organizations");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.UserActionRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<string>("Action")
                     .IsRequired()
                     .HasColumnType("TEXT")
                     .HasColumnName("act");
@@ -3047,14 +3051,14 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasColumnType("INTEGER")
                     .HasColumnName("created_at");
 
-                b.Property<Guid>("OrganizationId")
-                    .HasColumnType("TEXT")
-                    .HasColumnName("organization_id");
-
                 b.Property<string>("Secret")
                     .IsRequired()
                     .HasColumnType("TEXT")
                     .HasColumnName("secret");
+
+                b.Property<Guid>("TeamId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("organization_id");
 
                 b.Property<string>("Tracker")
                     .HasColumnType("TEXT")
@@ -3063,7 +3067,7 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                 b.HasKey("Id")
                     .HasName("pk_webhooks");
 
-                b.HasIndex("OrganizationId")
+                b.HasIndex("TeamId")
                     .HasDatabaseName("ix_webhooks_organization_id");
 
                 b.ToTable("webhooks");
@@ -3174,9 +3178,9 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
 
         modelBuilder.Entity("Interview.Data.Model.ApiAnswerRow", b =>
             {
-                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                b.HasOne("Interview.Data.Model.TeamRow", null)
                     .WithMany()
-                    .HasForeignKey("OrganizationId")
+                    .HasForeignKey("TeamId")
                     .OnDelete(DeleteBehavior.Cascade)
                     .IsRequired()
                     .HasConstraintName("fk_api_answers_organizations_organization_id");
@@ -3184,9 +3188,9 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
 
         modelBuilder.Entity("Interview.Data.Model.ApiKeyRow", b =>
             {
-                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                b.HasOne("Interview.Data.Model.TeamRow", null)
                     .WithMany()
-                    .HasForeignKey("OrganizationId")
+                    .HasForeignKey("TeamId")
                     .OnDelete(DeleteBehavior.Cascade)
                     .IsRequired()
                     .HasConstraintName("fk_api_keys_organizations_organization_id");
@@ -3194,9 +3198,9 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
 
         modelBuilder.Entity("Interview.Data.Model.AssessmentRow", b =>
             {
-                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                b.HasOne("Interview.Data.Model.TeamRow", null)
                     .WithMany()
-                    .HasForeignKey("OrganizationId")
+                    .HasForeignKey("TeamId")
                     .OnDelete(DeleteBehavior.Cascade)
                     .IsRequired()
                     .HasConstraintName("fk_assessments_organizations_organization_id");
@@ -3227,16 +3231,16 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
 
                 b.HasOne("Interview.Data.Model.SessionItemRow", null)
                     .WithMany()
-                    .HasForeignKey("SessionId", "Place")
+                    .HasForeignKey("SessionId", "Index")
                     .OnDelete(DeleteBehavior.Restrict)
                     .HasConstraintName("fk_attempts_session_items_session_id_place");
             });
 
         modelBuilder.Entity("Interview.Data.Model.AuditEntryRow", b =>
             {
-                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                b.HasOne("Interview.Data.Model.TeamRow", null)
                     .WithMany()
-                    .HasForeignKey("OrganizationId")
+                    .HasForeignKey("TeamId")
                     .OnDelete(DeleteBehavior.Cascade)
                     .IsRequired()
                     .HasConstraintName("fk_audit_entries_organizations_organization_id");
@@ -3371,6 +3375,16 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasConstraintName("fk_evidence_candidates_candidate_id");
             });
 
+        modelBuilder.Entity("Interview.Data.Model.GraderRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.AssessmentRow", null)
+                    .WithMany()
+                    .HasForeignKey("AssessmentId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_markers_assessments_assessment_id");
+            });
+
         modelBuilder.Entity("Interview.Data.Model.GroupCountRow", b =>
             {
                 b.HasOne("Interview.Data.Model.AssessmentRow", null)
@@ -3401,34 +3415,14 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasConstraintName("fk_interview_decisions_live_interviews_interview_id");
             });
 
-        modelBuilder.Entity("Interview.Data.Model.ItemEventRow", b =>
-            {
-                b.HasOne("Interview.Data.Model.OrganizationRow", null)
-                    .WithMany()
-                    .HasForeignKey("OrganizationId")
-                    .OnDelete(DeleteBehavior.Cascade)
-                    .IsRequired()
-                    .HasConstraintName("fk_item_events_organizations_organization_id");
-            });
-
         modelBuilder.Entity("Interview.Data.Model.JoinRuleRow", b =>
             {
-                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                b.HasOne("Interview.Data.Model.TeamRow", null)
                     .WithMany()
-                    .HasForeignKey("OrganizationId")
+                    .HasForeignKey("TeamId")
                     .OnDelete(DeleteBehavior.Cascade)
                     .IsRequired()
                     .HasConstraintName("fk_join_rules_organizations_organization_id");
-            });
-
-        modelBuilder.Entity("Interview.Data.Model.KeptItemRow", b =>
-            {
-                b.HasOne("Interview.Data.Model.UserRow", null)
-                    .WithMany()
-                    .HasForeignKey("UserId")
-                    .OnDelete(DeleteBehavior.Restrict)
-                    .IsRequired()
-                    .HasConstraintName("fk_kept_items_users_user_id");
             });
 
         modelBuilder.Entity("Interview.Data.Model.LiveInterviewRow", b =>
@@ -3439,16 +3433,6 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .OnDelete(DeleteBehavior.Cascade)
                     .IsRequired()
                     .HasConstraintName("fk_live_interviews_candidates_candidate_id");
-            });
-
-        modelBuilder.Entity("Interview.Data.Model.MarkerRow", b =>
-            {
-                b.HasOne("Interview.Data.Model.AssessmentRow", null)
-                    .WithMany()
-                    .HasForeignKey("AssessmentId")
-                    .OnDelete(DeleteBehavior.Cascade)
-                    .IsRequired()
-                    .HasConstraintName("fk_markers_assessments_assessment_id");
             });
 
         modelBuilder.Entity("Interview.Data.Model.MatchSeatRow", b =>
@@ -3472,9 +3456,9 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
 
         modelBuilder.Entity("Interview.Data.Model.MemberInvitationRow", b =>
             {
-                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                b.HasOne("Interview.Data.Model.TeamRow", null)
                     .WithMany()
-                    .HasForeignKey("OrganizationId")
+                    .HasForeignKey("TeamId")
                     .OnDelete(DeleteBehavior.Cascade)
                     .IsRequired()
                     .HasConstraintName("fk_member_invitations_organizations_organization_id");
@@ -3482,9 +3466,9 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
 
         modelBuilder.Entity("Interview.Data.Model.MemberRow", b =>
             {
-                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                b.HasOne("Interview.Data.Model.TeamRow", null)
                     .WithMany()
-                    .HasForeignKey("OrganizationId")
+                    .HasForeignKey("TeamId")
                     .OnDelete(DeleteBehavior.Cascade)
                     .IsRequired()
                     .HasConstraintName("fk_members_organizations_organization_id");
@@ -3546,7 +3530,7 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
             {
                 b.HasOne("Interview.Data.Model.MemberRow", null)
                     .WithMany()
-                    .HasForeignKey("OrganizationId", "UserId")
+                    .HasForeignKey("TeamId", "UserId")
                     .OnDelete(DeleteBehavior.Cascade)
                     .IsRequired()
                     .HasConstraintName("fk_notices_members_organization_id_user_id");
@@ -3574,9 +3558,9 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
 
         modelBuilder.Entity("Interview.Data.Model.QuestionSetRow", b =>
             {
-                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                b.HasOne("Interview.Data.Model.TeamRow", null)
                     .WithMany()
-                    .HasForeignKey("OrganizationId")
+                    .HasForeignKey("TeamId")
                     .OnDelete(DeleteBehavior.Cascade)
                     .IsRequired()
                     .HasConstraintName("fk_question_sets_organizations_organization_id");
@@ -3600,6 +3584,16 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .OnDelete(DeleteBehavior.Cascade)
                     .IsRequired()
                     .HasConstraintName("fk_reviews_candidates_candidate_id");
+            });
+
+        modelBuilder.Entity("Interview.Data.Model.SavedItemRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.UserRow", null)
+                    .WithMany()
+                    .HasForeignKey("UserId")
+                    .OnDelete(DeleteBehavior.Restrict)
+                    .IsRequired()
+                    .HasConstraintName("fk_kept_items_users_user_id");
             });
 
         modelBuilder.Entity("Interview.Data.Model.ScorecardRow", b =>
@@ -3659,7 +3653,7 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasConstraintName("fk_settings_users_user_id");
             });
 
-        modelBuilder.Entity("Interview.Data.Model.ShortInterviewRow", b =>
+        modelBuilder.Entity("Interview.Data.Model.ShortMockRow", b =>
             {
                 b.HasOne("Interview.Data.Model.UserRow", null)
                     .WithMany()
@@ -3699,11 +3693,21 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasConstraintName("fk_takes_users_user_id");
             });
 
+        modelBuilder.Entity("Interview.Data.Model.TeamQuestionEventRow", b =>
+            {
+                b.HasOne("Interview.Data.Model.TeamRow", null)
+                    .WithMany()
+                    .HasForeignKey("TeamId")
+                    .OnDelete(DeleteBehavior.Cascade)
+                    .IsRequired()
+                    .HasConstraintName("fk_item_events_organizations_organization_id");
+            });
+
         modelBuilder.Entity("Interview.Data.Model.WebhookRow", b =>
             {
-                b.HasOne("Interview.Data.Model.OrganizationRow", null)
+                b.HasOne("Interview.Data.Model.TeamRow", null)
                     .WithMany()
-                    .HasForeignKey("OrganizationId")
+                    .HasForeignKey("TeamId")
                     .OnDelete(DeleteBehavior.Cascade)
                     .IsRequired()
                     .HasConstraintName("fk_webhooks_organizations_organization_id");

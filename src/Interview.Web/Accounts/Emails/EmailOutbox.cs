@@ -6,7 +6,8 @@ using MimeKit;
 namespace Interview.Web.Accounts.Emails;
 
 /// <summary>Sends emails in the background, so a page waits for the database but never for a mail server.</summary>
-public sealed class EmailOutbox(EmailQueue queue, ILogger<EmailOutbox> log, IEmailTransport? delivery = null)
+public sealed class EmailOutbox(
+    EmailQueue queue, IEmailWriter writer, ILogger<EmailOutbox> log, IEmailTransport? delivery = null)
 {
     /// <summary>An attempt ends well before another node can claim its email.</summary>
     private static readonly TimeSpan SendTimeout = EmailQueue.Lease / 2;
@@ -58,8 +59,15 @@ public sealed class EmailOutbox(EmailQueue queue, ILogger<EmailOutbox> log, IEma
     {
         while (!cancel.IsCancellationRequested && await queue.Take(CancellationToken.None) is { } due)
         {
-            var (state, canContinue) = await TrySend(due);
-            await queue.RecordOutcome(due.Id, state, CancellationToken.None);
+            var email = due.Content is { } content ? await writer.Write(content, CancellationToken.None) : null;
+            if (email is null && due.Content is not null)
+            {
+                await queue.Cancel(due.Id, CancellationToken.None);
+                continue;
+            }
+
+            var (state, canContinue) = await TrySend(due.Id, email);
+            await queue.RecordOutcome(due, state, CancellationToken.None);
             if (state is EmailState.Refused or EmailState.GivenUp)
             {
                 Volatile.Write(ref _failedAt, Stopwatch.GetTimestamp());
@@ -75,9 +83,9 @@ public sealed class EmailOutbox(EmailQueue queue, ILogger<EmailOutbox> log, IEma
         return true;
     }
 
-    private async Task<(EmailState State, bool CanContinue)> TrySend(DueEmail due)
+    private async Task<(EmailState State, bool CanContinue)> TrySend(Guid id, Email? email)
     {
-        if (due.Email is not { } email)
+        if (email is null)
         {
             log.LogWarning("An email expired before the mail server accepted it.");
             return (EmailState.GivenUp, true);
@@ -86,7 +94,7 @@ public sealed class EmailOutbox(EmailQueue queue, ILogger<EmailOutbox> log, IEma
         try
         {
             using var timeout = new CancellationTokenSource(SendTimeout);
-            using var mail = BuildMessage(due.Id, email);
+            using var mail = BuildMessage(id, email);
             await delivery!.Send(mail, timeout.Token);
             return (HasMailServer ? EmailState.Sent : EmailState.NoServer, true);
         }

@@ -3,7 +3,6 @@ using System.Text.Json.Serialization;
 using Interview.Data.Hiring;
 using Interview.Data.Hiring.Api;
 using Interview.Data.Hiring.Assessing;
-using Interview.Data.Hiring.Members;
 using Interview.Web.Hiring.Inviting;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -11,7 +10,7 @@ namespace Interview.Web.Hiring.Api;
 
 /// <summary>Invites the candidates that an API client sends.</summary>
 internal sealed class ApiInvitationHandler(
-    TeamStore teams, Assessments assessments, InvitationSender invitations, TimeProvider time)
+    Assessments assessments, InvitationSender invitations, TimeProvider time)
 {
     /// <summary>The header that identifies a request the client may retry.</summary>
     public const string IdempotencyHeader = "Idempotency-Key";
@@ -36,12 +35,12 @@ internal sealed class ApiInvitationHandler(
             // A stored response contains links, so replaying it requires the same API key.
             Name = string.IsNullOrEmpty(requestKey) ? null : $"{request.Headers.Authorization} {requestKey}",
         };
-        if (foundAssessment is null || await teams.Find(caller.Key, caller.Team, cancel) is not { } team)
+        if (foundAssessment is null)
         {
             return ApiProblems.NotFound("assessment");
         }
 
-        var result = await invitations.Invite(caller.Key, team, foundAssessment, invitationRequest, request);
+        var result = await invitations.Invite(caller.Key, caller.Team, foundAssessment.Id, invitationRequest);
         if (result.Value is not { } answer)
         {
             return ToProblem(result.Outcome);

@@ -61,7 +61,7 @@ internal static class CandidateApi
         Guid candidate,
         CandidateChange body,
         Candidates candidates,
-        DeadlineEmails deadlines,
+        InvitationEditor editor,
         CancellationToken cancel)
     {
         var isEmpty = body is { ExtraMinutes: null, Deadline: null };
@@ -79,14 +79,9 @@ internal static class CandidateApi
         }
 
         // A request that names one candidate's deadline is its own confirmation.
-        if (body.Deadline is { } deadline)
-        {
-            var result = await deadlines.SetForCandidate(key, team, candidate, body.ExtraMinutes, deadline);
-            return ToResult(result.Outcome);
-        }
-
-        return ToResult(
-            await candidates.UpdateInvitation(key, team, candidate, body.ExtraMinutes, deadline: null, cancel));
+        var result = await editor.UpdateInvitation(
+            key, team, candidate, body.ExtraMinutes, body.Deadline, mayShorten: true);
+        return ToResult(result.Outcome);
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Withdraw(

@@ -12,7 +12,7 @@ using MudBlazor;
 namespace Interview.Web.Hiring.Deciding;
 
 /// <summary>Decides on tests and interviews, and tells their candidates.</summary>
-public sealed partial class DecisionDialog(IJSRuntime js, NavigationManager navigation)
+public sealed partial class DecisionDialog(IJSRuntime js)
 {
     private IJSObjectReference? _module;
     private string? _error;

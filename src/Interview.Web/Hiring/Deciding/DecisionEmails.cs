@@ -3,14 +3,12 @@ using Interview.Data.Hiring;
 using Interview.Data.Hiring.Messages;
 using Interview.Data.Hiring.Reports;
 using Interview.Web.Accounts.Emails;
-using Interview.Web.Hiring.Assessing;
 using Interview.Web.Hiring.Inviting;
-using Interview.Web.Shared.Configuration;
 
 namespace Interview.Web.Hiring.Deciding;
 
 /// <summary>Writes the message about a decision, and emails it if a mail server is configured.</summary>
-internal sealed class DecisionEmails(DecisionMessages messages, EmailOutbox outbox, SiteUrl site)
+internal sealed class DecisionEmails(DecisionMessages messages, EmailOutbox outbox)
 {
     public bool CanSend => outbox.HasMailServer;
 
@@ -40,17 +38,11 @@ internal sealed class DecisionEmails(DecisionMessages messages, EmailOutbox outb
         return CandidateEmails.CreateEmail(to, link: null, $"Your interview with {to.Team}{title}", text);
     }
 
-    /// <summary>Calls <see cref="DecisionMessages.Send"/> with the emails.</summary>
-    /// <param name="baseUri">The site's URL, in case none is configured.</param>
-    public async Task<TeamResult<int>> Send(Guid user, Guid team, DecisionMailing letter, string baseUri)
+    /// <inheritdoc cref="DecisionMessages.Send"/>
+    public async Task<TeamResult<int>> Send(Guid user, Guid team, DecisionMailing letter)
     {
-        var sent = await messages.Send(user, team, CanSend ? letter with { Write = Write } : letter);
+        var sent = await messages.Send(user, team, letter with { CanEmail = CanSend });
         outbox.Signal();
         return sent;
-
-        Email Write(Addressee to) => Build(to, letter.Message, to.Key is null ? null : GetLink(to.Key));
-
-        string GetLink(string key) =>
-            new Uri(site.Address ?? new Uri(baseUri), AssessmentEndpoints.GetUrl(key)).AbsoluteUri;
     }
 }

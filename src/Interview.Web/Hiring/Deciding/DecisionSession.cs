@@ -76,7 +76,7 @@ internal sealed class DecisionSession(
     }
 
     /// <summary>Saves the decision if it's new, and emails everyone who has an address.</summary>
-    public async Task<string?> Send(string baseUri)
+    public async Task<string?> Send()
     {
         var letter = CreateLetter(Untold.FindAll(CanEmail));
         if (await Prepare(letter) is { } error)
@@ -84,7 +84,7 @@ internal sealed class DecisionSession(
             return error;
         }
 
-        var sent = await emails.Send(_request.User, _request.Team, letter, baseUri);
+        var sent = await emails.Send(_request.User, _request.Team, letter);
         if (!sent.Succeeded)
         {
             return $"The decision is saved, but nothing was sent. {TeamRefusals.DescribeForTeam(sent.Outcome)}";

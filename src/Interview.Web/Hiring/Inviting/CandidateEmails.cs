@@ -32,6 +32,24 @@ internal static partial class CandidateEmails
         "The first page says what to expect. Opening the link doesn't start the clock: you do that there.",
         FormatContactLine(terms));
 
+    /// <summary>Creates the offer that a newly invited candidate would see, without the question count.</summary>
+    public static AssessmentOffer CreateOffer(
+        string team, AssessmentTerms terms, IReadOnlyList<string> kinds, DateTimeOffset now)
+    {
+        var state = terms.OpensAt > now ? AttemptState.Shut : AttemptState.Ready;
+        return new(Candidate: null, team, terms, terms.Minutes, Questions: 0, state)
+        {
+            Kinds = kinds,
+            Deadline = terms.ClampDeadline(terms.ComputeDeadline(now)),
+        };
+    }
+
+    public static Email BuildInvitation(InvitationEmail invitation, string link, DateTimeOffset now)
+    {
+        var to = invitation.To;
+        return BuildInvitation(CreateOffer(to.Team, to.Terms, invitation.Kinds, now), to.Person, link);
+    }
+
     /// <summary>Builds an invitation. Appends the link and any notice about Python if a team omits them.</summary>
     public static Email BuildInvitation(AssessmentOffer offer, NewCandidate person, string link)
     {
@@ -46,6 +64,11 @@ internal static partial class CandidateEmails
         if (!text.Contains(LinkPlaceholder, StringComparison.Ordinal))
         {
             text = JoinParagraphs(text, LinkPlaceholder);
+        }
+
+        if (offer.State == AttemptState.Shut)
+        {
+            text = JoinParagraphs(text, $"The test opens on {AssessmentText.FormatTime(terms, terms.OpensAt)}.");
         }
 
         var subject = $"Your test with {team}: {terms.Title}";
@@ -79,19 +102,6 @@ internal static partial class CandidateEmails
             link is null ? "The link is in your invitation." : $"This link is only for you:\n{link}",
             "This is our only reminder.",
             FormatContactLine(to.Terms)));
-
-    /// <summary>Builds the message about a shortened deadline, which may have passed already.</summary>
-    public static Email BuildEarlierDeadline(Addressee to, DateTimeOffset now)
-    {
-        var deadline = to.Terms.ClampDeadline(to.Person.Deadline);
-        var time = AssessmentText.FormatTime(to.Terms, deadline);
-        var news = deadline > now
-            ? $"{to.Team} has set an earlier deadline for your test: {to.Terms.Title}. Start anytime before {time}. "
-                + "Your link stays the same."
-            : $"{to.Team} has closed your test early: {to.Terms.Title}. You can no longer start it.";
-        var text = JoinParagraphs($"Hi {GetGreetingName(to.Person)},", news, FormatContactLine(to.Terms));
-        return CreateEmail(to, link: null, $"Earlier deadline: your test with {to.Team}", text);
-    }
 
     /// <summary>
     /// Builds the decision email. The subject omits the outcome because others may see a notification.
@@ -133,6 +143,12 @@ internal static partial class CandidateEmails
             Links = link is null ? null : [new(OpenLabel, link)],
         };
 
+    public static string FormatContactLine(AssessmentTerms terms) =>
+        AssessmentHelpText.FormatContact(terms) is { Length: > 0 } contact ? $"Questions? Write to {contact}." : "";
+
+    public static string JoinParagraphs(params IEnumerable<string> texts) =>
+        string.Join("\n\n", texts.Where(text => text.Length > 0));
+
     private static Email CreateEmail(
         string team, NewCandidate person, AssessmentTerms terms, string subject, string text) =>
         new(person.Email, subject, $"{text}\n")
@@ -140,12 +156,6 @@ internal static partial class CandidateEmails
             Sender = team,
             ReplyTo = terms.ContactEmail.Length > 0 ? terms.ContactEmail : null,
         };
-
-    private static string FormatContactLine(AssessmentTerms terms) =>
-        AssessmentHelpText.FormatContact(terms) is { Length: > 0 } contact ? $"Questions? Write to {contact}." : "";
-
-    private static string JoinParagraphs(params IEnumerable<string> texts) =>
-        string.Join("\n\n", texts.Where(text => text.Length > 0));
 
     [GeneratedRegex(
         @"\{(name|minutes|last start|questions|link)\}", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]

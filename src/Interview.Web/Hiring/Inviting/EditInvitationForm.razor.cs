@@ -14,7 +14,7 @@ public sealed partial class EditInvitationForm
 
     private Candidate? _candidate;
     private DateTimeOffset? _unconfirmedDeadline;
-    private IReadOnlyList<DeadlineRecipient>? _shortened;
+    private IReadOnlyList<SavedInvitationChange>? _changes;
     private string? _problem;
 
     [Parameter, EditorRequired] public Guid TeamId { get; set; }
@@ -30,7 +30,7 @@ public sealed partial class EditInvitationForm
     [SupplyParameterFromForm(FormName = "extra", Name = EarlierDeadlineQuestion.FieldName)]
     private string? DeadlineAnswer { get; set; }
     [Inject] private Candidates Candidates { get; set; } = null!;
-    [Inject] private DeadlineEmails Deadlines { get; set; } = null!;
+    [Inject] private InvitationEditor Editor { get; set; } = null!;
     [Inject] private NavigationManager Navigation { get; set; } = null!;
 
     protected override async Task OnInitializedAsync()
@@ -44,7 +44,7 @@ public sealed partial class EditInvitationForm
     private async Task Save(Candidate candidate)
     {
         var outcome = await Update(candidate);
-        if (_unconfirmedDeadline is not null || _shortened is not null)
+        if (_unconfirmedDeadline is not null || _changes is not null)
         {
             return;
         }
@@ -84,20 +84,11 @@ public sealed partial class EditInvitationForm
             return TeamOutcome.InvalidMinutes;
         }
 
-        var outcome = await Candidates.UpdateInvitation(User, TeamId, candidate.Id, Minutes, deadline);
-        return outcome == TeamOutcome.ShortensDeadline ? await AskOrShorten(candidate, deadline!.Value) : outcome;
-    }
-
-    private async Task<TeamOutcome> AskOrShorten(Candidate candidate, DateTimeOffset deadline)
-    {
-        if (DeadlineAnswer != EarlierDeadlineQuestion.GetConfirmation(deadline))
-        {
-            _unconfirmedDeadline = deadline;
-            return TeamOutcome.ShortensDeadline;
-        }
-
-        var result = await Deadlines.SetForCandidate(User, TeamId, candidate.Id, Minutes, deadline);
-        _shortened = result.Value;
+        var isConfirmed = deadline is not null
+            && DeadlineAnswer == EarlierDeadlineQuestion.GetConfirmation(deadline.Value);
+        var result = await Editor.UpdateInvitation(User, TeamId, candidate.Id, Minutes, deadline, isConfirmed);
+        _unconfirmedDeadline = result.Outcome == TeamOutcome.ShortensDeadline ? deadline : null;
+        _changes = result.Value is { Count: > 0 } ? result.Value : null;
         return result.Outcome;
     }
 }

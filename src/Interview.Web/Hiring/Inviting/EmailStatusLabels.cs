@@ -11,7 +11,7 @@ internal static class EmailStatusLabels
     public static string? DescribeFailure(EmailState? state) => state switch
     {
         EmailState.Refused => "The mail server refused the email.",
-        EmailState.GivenUp => "Their address was corrected, a backup was restored, "
+        EmailState.GivenUp => "Their address was corrected, a backup was restored, the email was out of date, "
             + $"or the mail server didn't accept the email within {EmailQueue.MaxLifetime.Days} days.",
         EmailState.NoServer => "This site doesn't send emails.",
         EmailState.OverLimit =>

@@ -30,13 +30,9 @@ internal sealed class InvitationSender(
     public async Task<IReadOnlyList<string>> ListKinds(Guid user, Guid team, Assessment assessment) =>
         (await sets.GetVersion(user, team, assessment.Set, assessment.Version))?.ListKinds() ?? [];
 
-    /// <summary>Creates the offer that a newly invited candidate would see, without the question count.</summary>
+    /// <inheritdoc cref="CandidateEmails.CreateOffer"/>
     public AssessmentOffer CreateOffer(Team team, AssessmentTerms terms, IReadOnlyList<string> kinds) =>
-        new(Candidate: null, team.Name, terms, terms.Minutes, Questions: 0, AttemptState.Ready)
-        {
-            Kinds = kinds,
-            Deadline = terms.ClampDeadline(terms.ComputeDeadline(time.GetUtcNow())),
-        };
+        CandidateEmails.CreateOffer(team.Name, terms, kinds, time.GetUtcNow());
 
     /// <summary>Composes a candidate's invitation, for a member to copy.</summary>
     public CandidateInvitation Compose(AssessmentOffer offer, NewCandidate person, string key, HttpRequest request)
@@ -47,30 +43,19 @@ internal sealed class InvitationSender(
     }
 
     /// <summary>Invites candidates. Fails if the assessment doesn't exist or they can't be invited.</summary>
-    /// <param name="user">The inviting member's ID.</param>
-    /// <param name="team">Their team.</param>
-    /// <param name="inviting">The candidates and the invitation options.</param>
-    /// <param name="request">Supplies the site's URL if none is configured.</param>
     public async Task<TeamResult<InvitationAnswer>> Invite(
-        Guid user, Team team, Assessment assessment, InvitationRequest inviting, HttpRequest request)
+        Guid user, Guid team, Guid assessment, InvitationRequest inviting)
     {
-        var offer = await LoadOffer(user, team, assessment);
-        var answer = await invitations.Invite(user, team.Id, assessment.Id, WithEmailBuilder(inviting, offer, request));
+        var answer = await invitations.Invite(user, team, assessment, inviting with { CanEmail = CanSend });
         outbox.Signal();
         return answer;
     }
 
     /// <inheritdoc cref="IdempotentInvitations.InviteFirst"/>
     public async Task<TeamResult<InvitationAnswer>> InviteFirst(
-        Guid user,
-        Team team,
-        FirstAssessment first,
-        IReadOnlyList<string> kinds,
-        InvitationRequest inviting,
-        HttpRequest request)
+        Guid user, Guid team, FirstAssessment first, InvitationRequest inviting)
     {
-        var offer = CreateOffer(team, first.Terms, kinds);
-        var answer = await invitations.InviteFirst(user, team.Id, first, WithEmailBuilder(inviting, offer, request));
+        var answer = await invitations.InviteFirst(user, team, first, inviting with { CanEmail = CanSend });
         outbox.Signal();
         return answer;
     }
@@ -97,8 +82,7 @@ internal sealed class InvitationSender(
     {
         var offer = await LoadOffer(user, team, assessment);
         var person = candidate.ToRenewed(assessment.Terms, time.GetUtcNow());
-        var result = await copies.Renew(
-            user, team.Id, candidate.Id, key => CandidateEmails.BuildInvitation(offer, person, GetUrl(key, request)));
+        var result = await copies.Renew(user, team.Id, candidate.Id);
         outbox.Signal();
         return result.Map(link =>
             new SentInvitations(assessment.Id, [Compose(offer, person, link.Key, request)], link.Email));
@@ -124,18 +108,4 @@ internal sealed class InvitationSender(
 
     private async Task<AssessmentOffer> LoadOffer(Guid user, Team team, Assessment assessment) =>
         CreateOffer(team, assessment.Terms, await ListKinds(user, team.Id, assessment));
-
-    private InvitationRequest WithEmailBuilder(
-        InvitationRequest inviting, AssessmentOffer offer, HttpRequest request)
-    {
-        if (!CanSend)
-        {
-            return inviting;
-        }
-
-        return inviting with
-        {
-            Write = (person, key) => CandidateEmails.BuildInvitation(offer, person, GetUrl(key, request)),
-        };
-    }
 }

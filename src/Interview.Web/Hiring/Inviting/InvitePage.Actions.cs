@@ -20,7 +20,7 @@ public sealed partial class InvitePage
     private IReadOnlyList<Candidate> _candidates = [];
     private IReadOnlyList<NameConflict> _nameConflicts = [];
     private IReadOnlyList<Candidate> _losingTime = [];
-    private IReadOnlyList<DeadlineRecipient>? _shortened;
+    private IReadOnlyList<SavedInvitationChange>? _changes;
     private SentInvitations? _sent;
     private string? _error;
     private string? _status;
@@ -37,7 +37,7 @@ public sealed partial class InvitePage
 
     [Inject] private Candidates Candidates { get; set; } = null!;
 
-    [Inject] private DeadlineEmails Deadlines { get; set; } = null!;
+    [Inject] private InvitationEditor Editor { get; set; } = null!;
 
     [Inject] private CandidateProfiles Profiles { get; set; } = null!;
     [Inject] private SetImports Imports { get; set; } = null!;
@@ -133,15 +133,11 @@ public sealed partial class InvitePage
 
     private async Task<string?> SaveSettings(Guid assessment)
     {
-        var outcome = await Assessments.UpdateTerms(User, Id, assessment, _terms);
-        if (outcome != TeamOutcome.ShortensDeadline)
+        var isConfirmed = DeadlineAnswer == EarlierDeadlineQuestion.GetConfirmation(_terms.ClosesAt);
+        var result = await Editor.UpdateTerms(User, Id, assessment, _terms, mayShorten: isConfirmed);
+        if (result.Outcome != TeamOutcome.ShortensDeadline)
         {
-            return RedirectOrDescribe(outcome, AssessmentUrl);
-        }
-
-        if (DeadlineAnswer == EarlierDeadlineQuestion.GetConfirmation(_terms.ClosesAt))
-        {
-            return await ShortenDeadlines(assessment);
+            return await ShowChanges(result);
         }
 
         var invited = await Candidates.ListForAssessment(User, Id, assessment) ?? [];
@@ -155,18 +151,17 @@ public sealed partial class InvitePage
         // Close as early as their deadlines allow.
         _terms = _terms with { ClosesAt = losingTime.Select(person => person.Deadline).Append(_terms.ClosesAt).Max() };
         return TermsForm.FindError(_terms)
-            ?? RedirectOrDescribe(await Assessments.UpdateTerms(User, Id, assessment, _terms), AssessmentUrl);
+            ?? await ShowChanges(await Editor.UpdateTerms(User, Id, assessment, _terms, mayShorten: false));
     }
 
-    private async Task<string?> ShortenDeadlines(Guid assessment)
+    private async Task<string?> ShowChanges(TeamResult<List<SavedInvitationChange>> result)
     {
-        var result = await Deadlines.SetForTest(User, Id, assessment, _terms);
-        if (!result.Succeeded)
+        if (result.Value is not { Count: > 0 } changes)
         {
-            return TeamRefusals.DescribeForTeam(result.Outcome);
+            return RedirectOrDescribe(result.Outcome, AssessmentUrl);
         }
 
-        _shortened = result.Value;
+        _changes = changes;
         await DraftCleanupMiddleware.Clear(Context);
         return null;
     }
@@ -240,10 +235,10 @@ public sealed partial class InvitePage
         var request = _form.ToRequest(people) with { WantsEmails = SendsEmails, Name = _idempotencyKey };
         if (_assessment is null)
         {
-            return Invitations.InviteFirst(User, Team!, NewAssessment, _kinds, request, Context.Request);
+            return Invitations.InviteFirst(User, Id, NewAssessment, request);
         }
 
-        return Invitations.Invite(User, Team!, _assessment, request, Context.Request);
+        return Invitations.Invite(User, Id, _assessment.Id, request);
     }
 
     private async Task<string?> HandleAlreadyInvited(IReadOnlyList<NewCandidate> people, InvitationAnswer answer)

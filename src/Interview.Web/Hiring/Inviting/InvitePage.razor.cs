@@ -61,7 +61,7 @@ public sealed partial class InvitePage
 
     private bool ShowsInviteeFields => !IsSettings && _sent is null;
 
-    private bool IsDone => _sent is not null || _shortened is not null;
+    private bool IsDone => _sent is not null || _changes is not null;
 
     private bool SendsEmails => Invitations.CanSend && _form.WantsEmails;
 

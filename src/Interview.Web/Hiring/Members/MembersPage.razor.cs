@@ -81,8 +81,7 @@ public sealed partial class MembersPage
 
     private async Task SendInvitationEmail(string address)
     {
-        var result = await Copies.InviteMember(
-            User, Id, _role, key => MemberInvitationEmail.Build(Team!.Name, _role, address, GetJoinUrl(key)));
+        var result = await Copies.InviteMember(User, Id, _role, address);
         if (result is not { } invited)
         {
             return;
@@ -94,5 +93,5 @@ public sealed partial class MembersPage
         Outbox.Signal();
     }
 
-    private string GetJoinUrl(string key) => Site.ToAbsolute($"/teams/join/{key}", Context.Request);
+    private string GetJoinUrl(string key) => Site.ToAbsolute(MemberEmails.GetJoinUrl(key), Context.Request);
 }

@@ -1,29 +1,13 @@
-using Interview.Data.Emails;
-using Interview.Data.Hiring.Assessing;
-using Interview.Data.Hiring.Members;
 using Interview.Data.Hiring.Messages;
-using Interview.Playback.Formatting;
 using Interview.Web.Accounts.Emails;
-using Interview.Web.Hiring.Assessing;
-using Interview.Web.Hiring.Inviting;
 using Interview.Web.Shared.Configuration;
 
 namespace Interview.Web.Hiring.Messages;
 
 /// <summary>Sends teams' background emails: digests for members, and reminders for candidates.</summary>
 internal sealed class TeamEmails(
-    NotificationDigests digests,
-    CandidateReminders reminders,
-    ActionItems actionItems,
-    TeamStore teams,
-    Assessments assessments,
-    DeletionRequests requests,
-    EmailOutbox outbox,
-    SiteUrl site)
+    NotificationDigests digests, CandidateReminders reminders, DigestEmails news, EmailOutbox outbox, SiteUrl site)
 {
-    /// <summary>The maximum number of items in one email. The team home page lists them all.</summary>
-    private const int MaxItemsPerEmail = 20;
-
     /// <summary>Whether a mail server and the site's URL are both configured.</summary>
     public bool CanSend => outbox.HasMailServer && site.Address is not null;
 
@@ -32,108 +16,11 @@ internal sealed class TeamEmails(
     /// </summary>
     public async Task SendDue(CancellationToken cancel)
     {
-        await digests.SendDue(digest => BuildDigestEmail(digest, cancel), cancel);
+        await digests.EnqueueDue(async digest => CanSend && await news.Build(digest, cancel) is not null, cancel);
         if (CanSend)
         {
-            await reminders.SendDue(BuildReminder, cancel);
+            await reminders.EnqueueDue(cancel);
             outbox.Signal();
         }
     }
-
-    private Email BuildReminder(Addressee to)
-    {
-        var link = to.Key is { } key ? ToAbsoluteUrl(AssessmentEndpoints.GetUrl(key)) : null;
-        return CandidateEmails.BuildReminder(to, link);
-    }
-
-    /// <summary>Loads everything with the member's own permissions and includes only what is still pending.</summary>
-    private async Task<Email?> BuildDigestEmail(Digest digest, CancellationToken cancel)
-    {
-        if (!CanSend)
-        {
-            return null;
-        }
-
-        var notifiedSubjects = digest.Notices.Select(notice => (notice.Kind, notice.Subject)).ToHashSet();
-        var memberItems = await actionItems.ListForUser(digest.User, digest.TeamId, cancel);
-        var candidateItems = await ListCandidateItems(digest, cancel);
-        var items = memberItems.Concat(candidateItems)
-            .Where(item => notifiedSubjects.Contains((item.Kind, item.Subject)))
-            .OrderByDescending(item => item.Kind)
-            .ToList();
-        if (items.Count == 0 || await teams.Find(digest.User, digest.TeamId, cancel) is not { } team)
-        {
-            return null;
-        }
-
-        return FormatDigest(digest.Address, team, items);
-    }
-
-    private Email FormatDigest(string address, Team team, List<ActionItem> items)
-    {
-        var subject = $"{team.Name}: {items[0].Text}";
-        if (items.Count > 1)
-        {
-            subject += $", and {items.Count - 1} more";
-        }
-
-        var teamUrl = ToAbsoluteUrl($"/teams/{team.Id}");
-        var settingsUrl = ToAbsoluteUrl($"/teams/{team.Id}/settings");
-        var listed = items.Take(MaxItemsPerEmail).ToList();
-        var paragraphs = listed.ConvertAll(item => $"{item.Text}: {item.Title}\n{ToAbsoluteUrl(item.Address)}");
-        if (items.Count > MaxItemsPerEmail)
-        {
-            paragraphs.Add($"And {items.Count - MaxItemsPerEmail} more:\n{teamUrl}");
-        }
-
-        paragraphs.Add($"You choose which emails you get from {team.Name}:\n{settingsUrl}\n");
-        return new Email(address, subject, string.Join("\n\n", paragraphs))
-        {
-            Sender = team.Name,
-            Links =
-            [
-                .. listed.Select(item => new EmailLink(item.Button, ToAbsoluteUrl(item.Address))),
-                new("See all", teamUrl),
-                new("Email settings", settingsUrl),
-            ],
-        };
-    }
-
-    private async Task<IEnumerable<ActionItem>> ListCandidateItems(Digest digest, CancellationToken cancel)
-    {
-        var teamUrl = $"/teams/{digest.TeamId}";
-        var teamAssessments = await assessments.ListForTeam(digest.User, digest.TeamId, cancel) ?? [];
-        var statusNotices = digest.Notices.Where(notice => DescribeStatus(notice) is not null);
-        var statuses = statusNotices.Join(
-            teamAssessments,
-            notice => notice.Subject,
-            assessment => assessment.Id,
-            (notice, assessment) => new ActionItem(
-                notice.Kind,
-                assessment.Id,
-                DescribeStatus(notice)!,
-                assessment.Terms.Title,
-                $"{teamUrl}/assessments/{assessment.Id}"));
-        var openRequests = await requests.ListOpen(digest.User, digest.TeamId, cancel) ?? [];
-        var deletions = openRequests
-            .GroupBy(request => request.Assessment)
-            .Select(group => new ActionItem(
-                NoticeKinds.DeletionAsked,
-                group.Key,
-                $"{Numbers.Pluralize(group.Count(), "candidate")} asked you to delete their data",
-                group.First().Title,
-                teamUrl));
-        return statuses.Concat(deletions);
-    }
-
-    private static string? DescribeStatus(Notice notice) => notice.Kind switch
-    {
-        NoticeKinds.Finished => $"{Numbers.Pluralize(notice.Count, "candidate")} finished",
-        NoticeKinds.Withdrew => $"{Numbers.Pluralize(notice.Count, "candidate")} withdrew",
-        NoticeKinds.Undelivered => $"{Numbers.Pluralize(notice.Count, "invitation")} couldn't be delivered",
-        NoticeKinds.Expired => $"{Numbers.Pluralize(notice.Count, "invitation")} expired",
-        _ => null,
-    };
-
-    private string ToAbsoluteUrl(string page) => new Uri(site.Address!, page).AbsoluteUri;
 }

@@ -14,12 +14,14 @@ internal sealed partial class DeletionEmails(
     : PeriodicService(TimeSpan.FromHours(1), time)
 {
     /// <summary>Builds the email for an owner.</summary>
-    public static Email BuildEmail(DeletionWarning warning, string address, Uri site)
+    public static Email Build(DeletionEmail deletion, Uri site)
     {
+        var (address, warning, isPostponed) = deletion;
+        var topic = isPostponed ? "Candidate data is kept longer" : "Candidate data will be deleted soon";
         var date = warning.At.UtcDateTime.ToString("MMMM d, yyyy, 'at' h:mm tt 'UTC'", CultureInfo.InvariantCulture);
         var records = new Uri(site, $"/teams/{warning.Team}/assessments/{warning.Assessment}#records").AbsoluteUri;
         var candidates = $"{Numbers.Pluralize(warning.Candidates, "candidate")} of the test \"{warning.Title}\"";
-        return new Email(address, $"Candidate data will be deleted soon: {warning.Title}", $"""
+        return new Email(address, $"{topic}: {warning.Title}", $"""
             On {date}, we delete the names and answers of {candidates}. That can't be undone.
 
             If you have to keep these records, download them first, or change the date:
@@ -47,7 +49,7 @@ internal sealed partial class DeletionEmails(
     /// <inheritdoc/>
     protected override async Task RunOnce(CancellationToken cancel)
     {
-        await warnings.Send((warning, address) => BuildEmail(warning, address, site.Address!), cancel);
+        await warnings.EnqueueDue(cancel);
         outbox.Signal();
     }
 

@@ -30,8 +30,17 @@ internal sealed partial class WebhookSender(
         await queue.RecordOutcome(delivery.Id, outcome, cancel);
     }
 
-    private Task<DeliveryOutcome> Send(DueDelivery delivery, CancellationToken cancel) =>
-        delivery.IsForTracker ? trackers.Send(delivery, cancel) : client.Send(delivery, cancel);
+    private async Task<DeliveryOutcome> Send(DueDelivery delivery, CancellationToken cancel)
+    {
+        if (delivery.IsForTracker)
+        {
+            return await trackers.Send(delivery, cancel);
+        }
+
+        return await queue.WriteMessage(delivery, cancel) is { } message
+            ? await client.Send(message, cancel)
+            : new DeliveryOutcome(HasArrived: false, "The candidate is gone") { IsGone = true };
+    }
 
     [LoggerMessage(LogLevel.Warning, "Webhooks are delayed; retrying in a few seconds.")]
     protected override partial void LogFailure(Exception reason);

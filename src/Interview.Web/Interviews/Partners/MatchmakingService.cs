@@ -1,7 +1,6 @@
 using Interview.Data;
 using Interview.Data.Partners;
 using Interview.Web.Accounts.Emails;
-using Interview.Web.Shared.Configuration;
 
 namespace Interview.Web.Interviews.Partners;
 
@@ -11,7 +10,6 @@ internal sealed partial class MatchmakingService(
     Matchmaker matchmaker,
     PartnerOptions options,
     EmailOutbox outbox,
-    SiteUrl site,
     TimeProvider time,
     ILogger<MatchmakingService> log)
     : PeriodicService(TimeSpan.FromSeconds(30), time)
@@ -21,8 +19,7 @@ internal sealed partial class MatchmakingService(
     {
         await upkeep.Advance(cancel);
         await matchmaker.Match(cancel);
-        await upkeep.SendNotifications(
-            notification => options.SendsEmails ? PartnerEmails.Build(notification, site.Address!) : null, cancel);
+        await upkeep.EnqueueNotifications(cancel);
         outbox.Signal();
     }
 

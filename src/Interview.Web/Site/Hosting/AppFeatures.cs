@@ -1,4 +1,5 @@
 using Interview.Web.Accounts;
+using Interview.Web.Accounts.Emails;
 using Interview.Web.Accounts.SigningIn;
 using Interview.Web.Hiring;
 using Interview.Web.Hiring.Api;
@@ -66,6 +67,7 @@ internal static class AppFeatures
             .AddAiInterviewer(configuration)
             .AddSpeech(configuration)
             .AddOperating()
+            .AddSingleton<IEmailWriter, EmailWriter>()
             .AddPerBank<FragmentCache>()
             .AddPerBank<TopicCatalog>()
             .AddPerBank<BankSearch>()

@@ -5,6 +5,7 @@ internal static class ReminderServices
 {
     public static IServiceCollection AddReminders(this IServiceCollection services) => services
         .AddSingleton<UnsubscribeEndpoints>()
+        .AddSingleton<ReviewEmails>()
         .AddSingleton<ReviewEmailSender>()
         .AddHostedService(provider => provider.GetRequiredService<ReviewEmailSender>());
 }

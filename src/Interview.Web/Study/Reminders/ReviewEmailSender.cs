@@ -1,8 +1,6 @@
 using Interview.Data;
-using Interview.Data.Emails;
 using Interview.Data.Preferences;
 using Interview.Data.Reminders;
-using Interview.Playback.Formatting;
 using Interview.Web.Accounts.Emails;
 using Interview.Web.Shared.Configuration;
 using Interview.Web.Shared.Content;
@@ -16,7 +14,6 @@ internal sealed partial class ReviewEmailSender(
     LiveContent content,
     EmailOutbox outbox,
     SiteUrl site,
-    UnsubscribeEndpoints unsubscribe,
     TimeProvider time,
     ILogger<ReviewEmailSender> log)
     : PeriodicService(TimeSpan.FromHours(1), time)
@@ -64,34 +61,10 @@ internal sealed partial class ReviewEmailSender(
         }
 
         var untilNight = TimeSpan.FromHours(LastHour + 1) - localTime.TimeOfDay;
-        if (await reminders.TryEnqueue(reminder.User, CreateEmail(reminder, due), untilNight, cancel))
+        if (await reminders.TryEnqueue(reminder.User, untilNight, cancel))
         {
             outbox.Signal();
         }
-    }
-
-    private Email CreateEmail(Reminder reminder, int due)
-    {
-        var subject = $"You have {Numbers.Pluralize(due, "review")} today";
-        var todayUrl = new Uri(site.Address!, "/");
-        var unsubscribeUrl = new Uri(site.Address!, unsubscribe.GetUrl(reminder.User));
-        return new Email(
-            reminder.Email,
-            $"{subject} ({EmailLayout.SiteName})",
-            $"""
-            A few minutes today, and you won't have to learn it again.
-
-            {todayUrl}
-
-            You get this email once a day at most. You can turn it off anytime:
-
-            {unsubscribeUrl}
-
-            """,
-            Unsubscribe: new Uri(unsubscribeUrl + UnsubscribeEndpoints.OneClickSuffix))
-        {
-            Links = [new("Start reviewing", $"{todayUrl}"), new("Turn off these emails", $"{unsubscribeUrl}")],
-        };
     }
 
     [LoggerMessage(LogLevel.Warning, "Emails about reviews could not be sent; retrying in an hour.")]

@@ -12,6 +12,7 @@ using Interview.Data.Tests.Hiring.Messages;
 using Interview.Data.Tests.Shortcuts;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
+
 using static Interview.Data.Hiring.Assessing.InvitationStatus;
 
 namespace Interview.Data.Tests.Hiring.Assessing;
@@ -99,8 +100,7 @@ public abstract class InvitationStatusTests(Database database)
         var late = await Invite();
         await database.Delivers();
 
-        await database.Services.GetRequiredService<CandidateReminders>()
-            .SendDue(to => new Email(to.Person.Email, "Reminder", to.Key!), Cancel);
+        await database.Services.GetRequiredService<CandidateReminders>().EnqueueDue(Cancel);
 
         var reminded = (await database.Delivers()).ConvertAll(email => email.Text);
         Assert.Contains(early.Key, reminded);
@@ -155,7 +155,7 @@ public abstract class InvitationStatusTests(Database database)
         {
             WantsEmails = true,
             InvitesAgain = true,
-            Write = (person, key) => new Email(person.Email, "Invitation", key),
+            CanEmail = true,
         };
         return (await database.Repeatable.Invite(_team.Owner, _team.Id, _assessment, request, Cancel)).Value!.Links![0];
     }

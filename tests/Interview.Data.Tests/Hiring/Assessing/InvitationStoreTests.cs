@@ -29,7 +29,7 @@ public abstract class InvitationStoreTests(Database database)
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    private EarlierDeadlines Deadlines => database.Services.GetRequiredService<EarlierDeadlines>();
+    private static InvitationChangeOptions Confirmed => new(CanEmail: false, MayShortenDeadlines: true);
 
     [Fact]
     public void Only_the_store_updates_candidates()
@@ -161,7 +161,8 @@ public abstract class InvitationStoreTests(Database database)
             Command.Submit => database.Sessions.Finish(row.LearnerId ?? default, row.SessionId ?? default, Cancel),
             Command.Renew => Remember(database.Candidates.Renew(owner, team, row.Id, Cancel), row.Email!),
             Command.Withdraw => database.Candidates.Withdraw(owner, team, row.Id, Cancel),
-            Command.Update => Deadlines.SetForCandidate(owner, team, row.Id, 5, now.AddHours(1), null, Cancel),
+            Command.Update =>
+                database.Candidates.UpdateInvitation(owner, team, row.Id, 5, now.AddHours(1), Confirmed, Cancel),
             Command.Extend => database.Candidates.Extend(owner, team, row.Id, 5, Cancel),
             Command.Reopen => database.Candidates.Reopen(owner, team, row.Id, 5, Cancel),
             Command.Postpone => Postpone(now.AddMinutes(random.Next(4) == 0 ? 120 : 1), browser == 0 ? 1 : null),
@@ -184,7 +185,8 @@ public abstract class InvitationStoreTests(Database database)
     private async Task Postpone(DateTimeOffset opening, int? daysToStart)
     {
         _terms = _terms with { OpensAt = opening, ClosesAt = opening.AddDays(7), DaysToStart = daysToStart };
-        var result = await Deadlines.SetForTest(_team.Owner, _team.Id, _assessment, _terms, writeEmail: null, Cancel);
+        var result = await database.Assessments.UpdateTerms(
+            _team.Owner, _team.Id, _assessment, _terms, Confirmed, Cancel);
         Assert.Equal(TeamOutcome.Succeeded, result.Outcome);
     }
 

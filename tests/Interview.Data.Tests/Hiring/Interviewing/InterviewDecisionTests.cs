@@ -33,6 +33,22 @@ public abstract class InterviewDecisionTests(Database database)
     private DecisionMessages Messages => _test.Service<DecisionMessages>();
 
     [Fact]
+    public async Task A_rejection_that_is_still_queued_is_not_sent_once_its_interview_is_canceled()
+    {
+        await TakeTest();
+        await _test.Decides(Decision.Advance, _attempt.Candidate);
+        var interview = await Hold(_attempt.Candidate);
+        await Decide(Team.Owner, interview, Decision.Decline);
+        await database.Delivers();
+        Assert.Equal(1, (await SendRejection(interview)).Value);
+
+        await _test.Service<LiveInterviewControls>().Cancel(Team.Owner, Team.Id, interview.Id, Later);
+
+        Assert.Empty(await database.Delivers());
+        Assert.Empty((await database.Links.Open(_key, null, Later))!.InterviewDecisions);
+    }
+
+    [Fact]
     public async Task An_interview_after_a_passed_test_needs_its_own_decision()
     {
         await TakeTest();
@@ -256,7 +272,7 @@ public abstract class InterviewDecisionTests(Database database)
 
         await using var db = database.Context();
         var email = await db.Emails.SingleAsync(row => row.InterviewId == interview.Id, Later);
-        await database.Emails.RecordOutcome(email.Id, EmailState.Delayed, Later);
+        await database.Emails.RecordOutcome(new(email.Id, Content: null), EmailState.Delayed, Later);
 
         var record = await db.Candidates.SingleAsync(row => row.Id == _attempt.Candidate, Later);
         Assert.Equal(EmailState.Delayed, (await ReadStatus(interview.Id)).Sent!.Email);
@@ -386,7 +402,7 @@ public abstract class InterviewDecisionTests(Database database)
     {
         var letter = new DecisionMailing(Decision.Decline, "Sorry, Ann", [interview.Id])
         {
-            Write = to => new Email(to.Person.Email, "Your interview", "Sorry, Ann"),
+            CanEmail = true,
         };
         return Messages.Send(Team.Owner, Team.Id, letter, Later);
     }

@@ -5,6 +5,7 @@ using Interview.Data.Hiring.Messages;
 using Interview.Data.Hiring.People;
 using Interview.Data.Hiring.Records;
 using Interview.Data.Hiring.Reports;
+using Interview.Data.Tests.Shortcuts;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Hiring.Messages;
@@ -12,6 +13,8 @@ namespace Interview.Data.Tests.Hiring.Messages;
 /// <content>What happens when the team changes a decision, an address, a deadline, or a link afterward.</content>
 public abstract partial class CandidateMessageTests
 {
+    private static readonly InvitationChangeOptions Confirmed = new(CanEmail: true, MayShortenDeadlines: true);
+
     [Theory]
     [InlineData(Decision.Advance)]
     [InlineData(Decision.Open)]
@@ -103,15 +106,13 @@ public abstract partial class CandidateMessageTests
     {
         var (team, assessment, links) = await Invited("ann");
         var terms = First(team).Terms with { ClosesAt = database.Clock.Now.AddDays(1) };
-        var deadlines = database.Services.GetRequiredService<EarlierDeadlines>();
-        Email WriteDeadline(Addressee to) => new(to.Person.Email, "Earlier", $"{to.Person.Deadline:O}");
 
-        var first = await deadlines.SetForTest(team.Curator, team.Id, assessment, terms, WriteDeadline, Cancel);
-        var second = await deadlines.SetForTest(team.Curator, team.Id, assessment, terms, WriteDeadline, Cancel);
+        var first = await database.Assessments.UpdateTerms(team.Curator, team.Id, assessment, terms, Confirmed, Cancel);
+        var again = await database.Assessments.UpdateTerms(team.Curator, team.Id, assessment, terms, Confirmed, Cancel);
 
         Assert.True(Assert.Single(first.Value!).IsEmailed);
-        Assert.Empty(second.Value!);
-        Assert.Equal([new Email("ann@example.org", "Earlier", $"{terms.ClosesAt:O}")], await database.Delivers());
+        Assert.Empty(again.Value!);
+        Assert.Equal([new Email("ann@example.org", "Change", $"{terms.ClosesAt:O}")], await database.Delivers());
         Assert.Empty(await Reminders(team));
         Assert.Equal(terms.ClosesAt, (await database.Links.Open(links[0].Key, null, Cancel))!.Deadline);
     }
@@ -154,7 +155,7 @@ public abstract partial class CandidateMessageTests
     }
 
     private static DecisionMailing Declining(CandidateLink link) =>
-        new(Decision.Decline, "Thank you.", [link.Candidate]) { Write = Write };
+        new(Decision.Decline, "Thank you.", [link.Candidate]) { CanEmail = true };
 
     private async Task<DecisionStatus> FindStatus(TestTeam team, CandidateLink link) =>
         (await Messages.ListRecipients(team.Curator, team.Id, [link.Candidate], Cancel))![0].Status;

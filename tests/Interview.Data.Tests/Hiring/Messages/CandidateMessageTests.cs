@@ -112,7 +112,7 @@ public abstract partial class CandidateMessageTests(Database database)
         Assert.Null((await database.Links.Open(links[0].Key, null, Cancel))!.Decision);
         var letter = new DecisionMailing(Decision.Decline, "Thank you.", [.. links.Select(link => link.Candidate)])
         {
-            Write = Write,
+            CanEmail = true,
         };
 
         var sent = await Task.WhenAll(Enumerable.Range(0, 2).Select(_ =>
@@ -149,13 +149,11 @@ public abstract partial class CandidateMessageTests(Database database)
         Assert.Equal([own], await database.Delivers());
     }
 
-    private static Email Write(Addressee to) => new(to.Person.Email, to.Terms.Welcome, to.Key!);
-
     private static InvitationRequest Inviting(params string[] names) =>
         new([.. names.Select(name => new NewCandidate(name, $"{name}@example.org"))])
         {
             WantsEmails = true,
-            Write = (person, key) => new Email(person.Email, "Your assessment", key),
+            CanEmail = true,
         };
 
     private FirstAssessment First(TestTeam team) => new(
@@ -176,8 +174,13 @@ public abstract partial class CandidateMessageTests(Database database)
     private async Task<List<Email>> Reminders(TestTeam team)
     {
         var reminders = database.Services.GetRequiredService<CandidateReminders>();
-        await Task.WhenAll(reminders.SendDue(Write, Cancel), reminders.SendDue(Write, Cancel));
-        return (await database.Delivers()).FindAll(email => email.Subject == $"{team.Id}");
+        await Task.WhenAll(reminders.EnqueueDue(Cancel), reminders.EnqueueDue(Cancel));
+        return
+        [
+            .. from reminder in await database.Delivers<ReminderEmail>()
+               where reminder.To.Terms.Welcome == $"{team.Id}"
+               select reminder.Summarize(),
+        ];
     }
 
     private Task<TeamOutcome> Decide(TestTeam team, CandidateLink link, Decision decision) => database.Services

@@ -143,14 +143,14 @@ public abstract class NewsTests(Database database)
     private async Task<List<string>> ListNotified(TestTeam team, NoticeKinds kind)
     {
         var digests = database.Services.GetRequiredService<NotificationDigests>();
-        await Task.WhenAll(digests.SendDue(Write, Cancel), digests.SendDue(Write, Cancel));
-        return [.. (await database.Delivers()).Select(email => email.Text).Order(StringComparer.Ordinal)];
+        await Task.WhenAll(digests.EnqueueDue(HasNews, Cancel), digests.EnqueueDue(HasNews, Cancel));
+        var notified =
+            from digest in await database.Delivers<Digest>()
+            select $"{GetRole(digest.User)} {digest.Notices.Single(notice => notice.Kind == kind).Count}";
+        return [.. notified.Order(StringComparer.Ordinal)];
 
-        Task<Email?> Write(Digest digest) => Task.FromResult(
-            digest.TeamId == team.Id
-            && digest.Notices.SingleOrDefault(notice => notice.Kind == kind) is { } notice
-                ? new Email(digest.Address, "News", $"{GetRole(digest.User)} {notice.Count}")
-                : null);
+        Task<bool> HasNews(Digest digest) =>
+            Task.FromResult(digest.TeamId == team.Id && digest.Notices.Any(notice => notice.Kind == kind));
 
         TeamRole GetRole(Guid user) => Enum.GetValues<TeamRole>().Single(role => team.As(role) == user);
     }

@@ -283,10 +283,9 @@ public abstract class PublicSignUpTests(Database database) : IAsyncLifetime
 
     private async Task<string> EmailNewLink(Guid candidate, EmailState state)
     {
-        var link = await Get<InvitationCopies>()
-            .Renew(_team.Curator, _team.Id, candidate, key => new Email(Address, "Your test", key), Cancel);
+        var link = await Get<InvitationCopies>().Renew(_team.Curator, _team.Id, candidate, Cancel);
         var due = await Get<EmailQueue>().Take(Cancel);
-        await Get<EmailQueue>().RecordOutcome(due!.Id, state, Cancel);
+        await Get<EmailQueue>().RecordOutcome(due!, state, Cancel);
         return link.Value!.Key;
     }
 

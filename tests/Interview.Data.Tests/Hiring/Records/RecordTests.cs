@@ -8,6 +8,7 @@ using Interview.Data.Hiring.Records;
 using Interview.Data.Hiring.Reports;
 using Interview.Data.Hiring.Sets;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Tests.Hiring.Records;
@@ -89,7 +90,7 @@ public abstract class RecordTests(Database database)
         async Task<(int Shown, int Emails)> After(int days)
         {
             database.Clock.Advance(TimeSpan.FromDays(days));
-            await warnings.Send((warning, address) => new Email(address, warning.Title, ""), Cancel);
+            await warnings.EnqueueDue(Cancel);
             return (
                 (await warnings.ListForTeam(team.Curator, team.Id, Cancel))!.Count,
                 await db.Emails.CountAsync(

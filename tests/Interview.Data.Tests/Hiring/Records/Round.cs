@@ -83,7 +83,7 @@ internal sealed record Round(TestTeam Team, Guid Assessment, Question Question)
         await Decides(decision, candidate);
         var letter = new DecisionMailing(decision, "Thank you", [candidate])
         {
-            Write = to => new(to.Person.Email, "Your application", "Thank you"),
+            CanEmail = true,
         };
         Assert.Equal(1, (await Service<DecisionMessages>().Send(Team.Owner, Team.Id, letter, Later)).Value);
         await Database.Delivers();

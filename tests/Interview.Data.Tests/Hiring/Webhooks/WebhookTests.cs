@@ -1,10 +1,13 @@
 using System.Text.Json;
 using Interview.Data.Crash;
 using Interview.Data.Hiring;
+using Interview.Data.Hiring.Reports;
 using Interview.Data.Hiring.Sets;
 using Interview.Data.Hiring.Webhooks;
 using Interview.Data.Sessions;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Hiring.Webhooks;
 
@@ -108,6 +111,22 @@ public abstract class WebhookTests(Database database)
         await database.Deliveries.RecordOutcome((await Deliveries(team))[0].Id, outcome, Learner.Cancel);
 
         Assert.Equal(pauseSeconds, (int?)((await Deliveries(team))[0].DueAt - database.Clock.Now)?.TotalSeconds);
+    }
+
+    [Fact]
+    public async Task A_decision_has_no_message_once_its_candidate_is_deleted()
+    {
+        var (team, assessment) = await Assessment();
+        var candidate = (await team.Invites(assessment)).Candidate;
+        await database.Services.GetRequiredService<CandidateDecisions>()
+            .Decide(team.Curator, team.Id, candidate, Decision.Advance, "A reason", Learner.Cancel);
+        var id = Assert.Single(await Deliveries(team)).Id;
+        var due = (await database.Deliveries.Take(100, Learner.Cancel)).Single(other => other.Id == id);
+        Assert.NotNull(await database.Deliveries.WriteMessage(due, Learner.Cancel));
+
+        await database.CandidateData.Delete(team.Curator, team.Id, candidate, Learner.Cancel);
+
+        Assert.Null(await database.Deliveries.WriteMessage(due, Learner.Cancel));
     }
 
     private async Task<(TestTeam Team, Guid Assessment)> Assessment()

@@ -60,6 +60,27 @@ public sealed partial class TrackerTests(TrackerApp app) : IClassFixture<Tracker
     }
 
     [Fact]
+    public async Task A_system_hears_of_a_new_deadline()
+    {
+        var (team, assessment, ashby) = await Connect("ashby", Choice);
+        var id = $"{(await ashby.Calls("assessment.start", Start(assessment)))["results"]!["assessment_id"]}";
+        await Link();
+        await DeliverPending();
+        var closes = TestClock.Start.AddDays(20).UtcDateTime;
+
+        using var saved = await team.Browser.Submit(
+            $"{assessment}/terms",
+            "form.inviting",
+            ("title", "Senior engineer"),
+            ("minutes", "60"),
+            ("closes", $"{closes:s}"[..16]));
+
+        var update = Assert.Single(await DeliverPending()).Body!;
+        Assert.Equal(id, $"{update["assessment_id"]}");
+        Assert.StartsWith($"{closes:s}"[..10], $"{update["metadata"]![0]!["value"]}", StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Greenhouse_sends_a_test_and_gets_the_score_once_the_last_mark_is_in()
     {
         var (team, assessment, greenhouse) = await Connect("greenhouse", Choice, TeamApp.Written);

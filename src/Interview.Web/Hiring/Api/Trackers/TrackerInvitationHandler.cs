@@ -115,12 +115,7 @@ internal sealed class TrackerInvitationHandler(
     {
         var (key, team) = CallerIdentity.Of(context);
         var request = new InvitationRequest([person]) { WantsEmails = true };
-        InvitationAnswer? answer = null;
-        if (await teams.Find(key, team) is { } found)
-        {
-            answer = (await invitations.Invite(key, found, assessment, request, context.Request)).Value;
-        }
-
+        var answer = (await invitations.Invite(key, team, assessment.Id, request)).Value;
         if (answer is { Links: [var link] } && EmailStatusLabels.DescribeFailure(answer.Emails) is { } reason)
         {
             await candidates.Withdraw(key, team, link.Candidate);

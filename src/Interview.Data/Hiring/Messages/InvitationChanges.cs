@@ -1,0 +1,168 @@
+using Interview.Data.Emails;
+using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Webhooks;
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Hiring.Messages;
+
+/// <summary>Tells candidates who haven't started when the <see cref="InvitationFacts"/> change.</summary>
+/// <remarks>
+/// A candidate has at most one such email in the queue, which remembers what they knew before. It's written when it's
+/// sent, so it covers every change until then, and it's dropped if those changes cancel out.
+/// </remarks>
+internal static class InvitationChanges
+{
+    /// <summary>Runs a member's command, and emails the candidates whose invitation was emailed.</summary>
+    /// <param name="invited">The candidates whom the command may affect.</param>
+    public static async Task<TeamResult<List<SavedInvitationChange>>> Apply(
+        TeamContext context, IQueryable<CandidateRow> invited, bool canEmail, Func<Task<TeamOutcome>> command)
+    {
+        var db = context.Db;
+        var before = await LoadFacts(db, invited);
+        var outcome = await command();
+        if (outcome != TeamOutcome.Succeeded)
+        {
+            return outcome;
+        }
+
+        var changes = await PublishChanges(db, invited, before, context.Now);
+        var emailed = canEmail ? changes.FindAll(HasEmailedInvitation) : [];
+        var unqueued = await ListUnqueued(db, emailed);
+        if (unqueued.Count > 0 && !await InvitationEmails.TryReserveQuota(context, unqueued.Count))
+        {
+            emailed = [.. emailed.Except(unqueued)];
+            unqueued = [];
+        }
+
+        await Enqueue(db, unqueued, context.Now);
+        await ClearRemindersThatAreNear(db, emailed, context.Now);
+        var emailedIds = emailed.Select(changed => changed.Row.Id).ToHashSet();
+        return changes.ConvertAll(changed =>
+            new SavedInvitationChange(changed.Change, emailedIds.Contains(changed.Row.Id)));
+    }
+
+    /// <summary>Does the same for a change that the app makes itself, such as making up for an outage.</summary>
+    public static async Task Apply(
+        InterviewDb db, IQueryable<CandidateRow> invited, DateTimeOffset now, Func<Task> command)
+    {
+        var before = await LoadFacts(db, invited);
+        await command();
+        if (before.Count == 0)
+        {
+            return;
+        }
+
+        var ids = before.Keys.ToList();
+        var changes = await PublishChanges(db, db.Candidates.Where(row => ids.Contains(row.Id)), before, now);
+        await Enqueue(db, await ListUnqueued(db, changes), now);
+    }
+
+    /// <summary>Loads what a candidate has to be told, or returns null if they know it or can't use it.</summary>
+    public static async Task<InvitationChange?> LoadEmail(
+        InterviewDb db, Guid candidate, InvitationFacts before, DateTimeOffset now)
+    {
+        var waiting = await LoadWaiting(db, db.Candidates.Where(row => row.Id == candidate));
+        return waiting is [var (_, to)] && to.Facts.IsNewsAfter(before, now) ? new InvitationChange(to, before) : null;
+    }
+
+    /// <summary>Queues a correction if the facts changed while an email was being sent.</summary>
+    /// <param name="known">What the candidate knows after that email.</param>
+    public static async Task CorrectIfOutdated(
+        InterviewDb db, Guid candidate, InvitationFacts known, DateTimeOffset now)
+    {
+        if (await LoadEmail(db, candidate, known, now) is null
+            || await QueryQueued(db).AnyAsync(row => row.CandidateId == candidate))
+        {
+            return;
+        }
+
+        // No quota counts this email, so it waits. That limits how many a stream of changes can cause.
+        db.Emails.Add(CreateRow(candidate, known, now) with { DueAt = now + EmailQueue.Lease });
+        await db.SaveChangesAsync();
+    }
+
+    private static IQueryable<CandidateRow> QueryWaiting(IQueryable<CandidateRow> invited) =>
+        invited.Where(row => row.SessionId == null && row.KeyHash != null && row.Name != null);
+
+    private static IQueryable<EmailRow> QueryQueued(InterviewDb db) =>
+        db.Emails.Where(row => row.Later == FollowUpEmailKind.Change);
+
+    private static bool HasEmailedInvitation(Changed changed) =>
+        changed.Row.EmailState is EmailState.Waiting or EmailState.Delayed or EmailState.Sent;
+
+    private static EmailRow CreateRow(Guid candidate, InvitationFacts before, DateTimeOffset now) =>
+        EmailRow.ForCandidate(candidate, FollowUpEmailKind.Change, now, new PendingChange(before));
+
+    private static async Task<List<(CandidateRow Row, Addressee To)>> LoadWaiting(
+        InterviewDb db, IQueryable<CandidateRow> invited)
+    {
+        var rows = await QueryWaiting(invited).OrderBy(row => row.Number).ToListAsync();
+        var people = new List<(CandidateRow, Addressee)>();
+        foreach (var candidates in rows.Where(row => row.AwaitsTest).GroupBy(row => row.AssessmentId))
+        {
+            var test = await db.Assessments.SingleAsync(row => row.Id == candidates.Key);
+            var team = await Addressee.LoadTeamName(db, test, CancellationToken.None);
+            people.AddRange(candidates.Select(row => (row, Addressee.Of(team, test.Terms, row, key: null))));
+        }
+
+        return people;
+    }
+
+    private static async Task<Dictionary<Guid, InvitationFacts>> LoadFacts(
+        InterviewDb db, IQueryable<CandidateRow> invited) =>
+        (await LoadWaiting(db, invited)).ToDictionary(person => person.Row.Id, person => person.To.Facts);
+
+    /// <summary>Lists the changes, and tells tracking systems about new deadlines, which they show.</summary>
+    private static async Task<List<Changed>> PublishChanges(
+        InterviewDb db, IQueryable<CandidateRow> invited, Dictionary<Guid, InvitationFacts> before, DateTimeOffset now)
+    {
+        // A sender takes the same lock to record an email. So either it sees this change, or we see its email.
+        await InvitationStore.Lock(QueryWaiting(invited));
+        var changes = new List<Changed>();
+        foreach (var (row, to) in await LoadWaiting(db, invited))
+        {
+            if (!before.TryGetValue(row.Id, out var known) || !to.Facts.IsNewsAfter(known, now))
+            {
+                continue;
+            }
+
+            changes.Add(new Changed(row, new InvitationChange(to, known)));
+            if (row.Tracker is not null && to.Facts.Deadline != known.Deadline)
+            {
+                await WebhookEvents.NotifyTracker(db, WebhookEvents.InvitationUpdated, row, now);
+            }
+        }
+
+        return changes;
+    }
+
+    /// <summary>Lists those who need a new email. One that's still in the queue will have the new facts.</summary>
+    private static async Task<List<Changed>> ListUnqueued(InterviewDb db, List<Changed> changes)
+    {
+        var sent = changes.FindAll(changed => changed.Row.EmailState == EmailState.Sent);
+        var ids = sent.ConvertAll(changed => changed.Row.Id);
+        var queued = await QueryQueued(db).Select(row => row.CandidateId!.Value).Where(id => ids.Contains(id))
+            .ToHashSetAsync();
+        return sent.FindAll(changed => !queued.Contains(changed.Row.Id));
+    }
+
+    private static Task<int> Enqueue(InterviewDb db, List<Changed> changes, DateTimeOffset now)
+    {
+        db.Emails.AddRange(changes.Select(changed => CreateRow(changed.Row.Id, changed.Change.Before, now)));
+        return db.SaveChangesAsync();
+    }
+
+    /// <summary>A reminder would arrive right after the email about the change, and say the same.</summary>
+    private static Task<int> ClearRemindersThatAreNear(InterviewDb db, List<Changed> emailed, DateTimeOffset now)
+    {
+        var ids = (
+            from changed in emailed
+            let to = changed.Change.To
+            where !CandidateReminders.IsEarlyEnough(to.Terms, now, to.Facts.Deadline)
+            select changed.Row.Id).ToList();
+        return InvitationStore.ClearReminder(db.Candidates.Where(row => ids.Contains(row.Id)));
+    }
+
+    private sealed record Changed(CandidateRow Row, InvitationChange Change);
+}

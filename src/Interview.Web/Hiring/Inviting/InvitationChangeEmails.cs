@@ -1,0 +1,53 @@
+using Interview.Data.Emails;
+using Interview.Data.Hiring.Messages;
+using Interview.Web.Hiring.Assessing;
+
+namespace Interview.Web.Hiring.Inviting;
+
+/// <summary>Writes the message about a change to an invitation, such as a new deadline.</summary>
+internal static class InvitationChangeEmails
+{
+    public static Email Build(InvitationChange change, DateTimeOffset now)
+    {
+        var (to, before) = change;
+        var (topic, news) = Describe(change);
+        var paragraphs = new List<string> { $"Hi {CandidateEmails.GetGreetingName(to.Person)}," };
+        if (to.Facts.Deadline <= now)
+        {
+            topic = "Closed";
+            paragraphs.Add($"{to.Team} has closed your test early: {to.Terms.Title}. You can no longer start it.");
+        }
+        else
+        {
+            paragraphs.Add($"{to.Team} {news}: {to.Terms.Title}. {DescribeStart(to, now)} Your link stays the same.");
+            if (to.Facts.Minutes != before.Minutes)
+            {
+                paragraphs.Add($"You now have {to.Facts.Minutes} minutes for it, instead of {before.Minutes}.");
+            }
+
+            if (to.Facts.Help != before.Help && to.Facts.Help is { } help)
+            {
+                paragraphs.Add($"You may now use: {AssessmentHelpText.DescribeAllowedHelp(help)}");
+            }
+        }
+
+        var text = CandidateEmails.JoinParagraphs([.. paragraphs, CandidateEmails.FormatContactLine(to.Terms)]);
+        return CandidateEmails.CreateEmail(to, link: null, $"{topic}: your test with {to.Team}", text);
+    }
+
+    private static (string Topic, string News) Describe(InvitationChange change) =>
+        change.To.Facts.Deadline.CompareTo(change.Before.Deadline) switch
+        {
+            < 0 => ("Earlier deadline", "has set an earlier deadline for your test"),
+            > 0 => ("Later deadline", "has set a later deadline for your test"),
+            _ => ("Changed", "has changed your test"),
+        };
+
+    private static string DescribeStart(Addressee to, DateTimeOffset now)
+    {
+        var deadline = AssessmentText.FormatTime(to.Terms, to.Facts.Deadline);
+        return to.Facts.OpensAt > now
+            ? $"Start anytime between {AssessmentText.FormatTime(to.Terms, to.Facts.OpensAt)} and {deadline}."
+            : $"Start anytime before {deadline}.";
+    }
+}
