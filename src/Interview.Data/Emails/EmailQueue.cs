@@ -58,7 +58,13 @@ public sealed class EmailQueue(
     {
         var now = time.GetNow();
         await using var db = await contexts.CreateDbContextAsync(cancel);
-        var due = db.Emails.Where(row => row.DueAt <= now).OrderBy(row => row.CandidateId != null)
+
+        // A change to an invitation waits for the invitation itself.
+        var due = db.Emails.Where(row => row.DueAt <= now)
+            .Where(row => row.Later == null
+                || row.Later != FollowUpEmailKind.Change
+                || !db.Emails.Any(other => other.CandidateId == row.CandidateId && other.Later == null))
+            .OrderBy(row => row.CandidateId != null)
             .ThenBy(row => row.DueAt);
         while (await due.FirstOrDefaultAsync(cancel) is { } next)
         {
@@ -91,7 +97,12 @@ public sealed class EmailQueue(
     {
         var now = time.GetNow();
         var emailQuery = db.Emails.Where(row => row.Id == email.Id);
-        await RecordInvitationState(db, emailQuery, state, now);
+
+        // Someone who never gets a change has no current invitation, and their team has to learn that.
+        var isLost = state is not (EmailState.Sent or EmailState.Delayed);
+        var aboutInvitation =
+            emailQuery.Where(row => row.Later == null || (isLost && row.Later == FollowUpEmailKind.Change));
+        await RecordInvitationState(db, aboutInvitation, state, now);
         var aboutTest = emailQuery.Where(row => row.Later == FollowUpEmailKind.Decision && row.InterviewId == null);
         await InvitationStore.SetDecisionEmailState(QueryRecipient(db, aboutTest), state);
         await db.LiveInterviews.Where(interview => emailQuery.Select(row => row.InterviewId).Contains(interview.Id))
@@ -106,32 +117,6 @@ public sealed class EmailQueue(
         var delayIndex = Math.Clamp(tries, 1, RetryDelaysMinutes.Length) - 1;
         var dueAt = now.AddMinutes(RetryDelaysMinutes[delayIndex]);
         await emailQuery.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DueAt, dueAt));
-    }, cancel);
-
-    /// <summary>Deletes an email that has nothing left to say, and records that its recipient wasn't told.</summary>
-    public Task Cancel(Guid email, CancellationToken cancel = default) => transactions.Run(async db =>
-    {
-        var now = time.GetNow();
-        var emailQuery = db.Emails.Where(row => row.Id == email);
-        if (await emailQuery.SingleOrDefaultAsync() is not { } canceled)
-        {
-            return;
-        }
-
-        if (canceled.Later == FollowUpEmailKind.Decision)
-        {
-            await DecisionMessageWriter.Cancel(db, canceled, now);
-            return;
-        }
-
-        await RecordInvitationState(db, emailQuery, EmailState.GivenUp, now);
-        var pending = canceled.Details is null ? null : PendingEmail.Deserialize(canceled.Details);
-        if (pending is PendingReminder)
-        {
-            await InvitationStore.AwaitReminder(QueryRecipient(db, emailQuery));
-        }
-
-        await Delete(db, emailQuery, (pending as PendingChange)?.Before, now);
     }, cancel);
 
     /// <summary>Queues an email to an account, in place of the same one if that's still waiting.</summary>
@@ -159,12 +144,38 @@ public sealed class EmailQueue(
                 candidateRow => candidateRow.Id == row.CandidateId && candidateRow.BrowserId == browser))
         .ExecuteDeleteAsync();
 
+    /// <summary>Deletes an email that has nothing left to say, and records that its recipient wasn't told.</summary>
+    private Task Cancel(Guid email, CancellationToken cancel) => transactions.Run(async db =>
+    {
+        var now = time.GetNow();
+        var emailQuery = db.Emails.Where(row => row.Id == email);
+        if (await emailQuery.SingleOrDefaultAsync() is not { } canceled)
+        {
+            return;
+        }
+
+        if (canceled.Later == FollowUpEmailKind.Decision)
+        {
+            await DecisionMessageWriter.Cancel(db, canceled, now);
+            return;
+        }
+
+        await RecordInvitationState(db, emailQuery.Where(row => row.Later == null), EmailState.GivenUp, now);
+        var pending = canceled.Details is null ? null : PendingEmail.Deserialize(canceled.Details);
+        if (pending is PendingReminder)
+        {
+            await InvitationStore.AwaitReminder(QueryRecipient(db, emailQuery));
+        }
+
+        await Delete(db, emailQuery, (pending as PendingChange)?.Before, now);
+    }, cancel);
+
     private static IQueryable<CandidateRow> QueryRecipient(InterviewDb db, IQueryable<EmailRow> email) =>
         db.Candidates.Where(candidate => email.Select(row => row.CandidateId).Contains(candidate.Id));
 
     private static InvitationFacts? GetStatedFacts(EmailContent? content) => content switch
     {
-        InvitationEmail invitation => invitation.To.Facts,
+        InvitationEmail { To.Terms.EmailText: "" } invitation => invitation.To.Facts,
         ReminderEmail reminder => reminder.To.Facts,
         InvitationChange change => change.To.Facts,
         _ => null,
@@ -172,11 +183,7 @@ public sealed class EmailQueue(
 
     private static Task<TeamResult<Invitation>> RecordInvitationState(
         InterviewDb db, IQueryable<EmailRow> email, EmailState state, DateTimeOffset now) =>
-        InvitationStore.Apply(
-            db,
-            QueryRecipient(db, email.Where(row => row.Later == null)),
-            now,
-            invitation => invitation.RecordEmail(state));
+        InvitationStore.Apply(db, QueryRecipient(db, email), now, invitation => invitation.RecordEmail(state));
 
     /// <summary>Deletes an email, and queues a correction if it leaves a candidate with outdated facts.</summary>
     /// <param name="known">What they know about their invitation afterward, if the email was about that.</param>

@@ -124,8 +124,5 @@ internal sealed record CandidateRow
     /// <summary>When the person asked the team to delete their data, or null.</summary>
     public DateTimeOffset? DeletionAskedAt { get; init; }
 
-    /// <summary>Whether they still expect to take the test: they weren't declined, and didn't ask to leave.</summary>
-    public bool AwaitsTest => SessionId is null && Decision != Decision.Decline && DeletionAskedAt is null;
-
     public bool HasEmail(string? email) => string.Equals(Email, email?.Trim(), StringComparison.OrdinalIgnoreCase);
 }

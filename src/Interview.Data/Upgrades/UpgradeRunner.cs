@@ -26,6 +26,7 @@ internal sealed partial class UpgradeRunner(IServiceProvider services, ILogger<U
         (11, typeof(Step11FrozenReports)),
         (12, typeof(Step12CandidateRooms)),
         (13, typeof(Step13ShortMockReports)),
+        (14, typeof(Step14QueuedEmails)),
     ];
 
     public async Task RunPending(InterviewDb db, CancellationToken cancel)

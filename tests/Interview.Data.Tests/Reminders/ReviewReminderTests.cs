@@ -1,4 +1,3 @@
-using Interview.Data.Emails;
 using Interview.Data.Preferences;
 using Interview.Data.Tests.Accounts;
 using Interview.Data.Tests.Databases;

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using Interview.Data.Accounts;
 using Interview.Data.Bookmarks;
 using Interview.Data.Drafts;
-using Interview.Data.Emails;
 using Interview.Data.Hiring;
 using Interview.Data.Hiring.Api;
 using Interview.Data.Hiring.Assessing;

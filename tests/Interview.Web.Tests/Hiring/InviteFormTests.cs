@@ -61,7 +61,7 @@ public sealed class InviteFormTests(SmallApp app)
         using var set = await owner.Sends(editor, "extra", ("minutes", "15"));
 
         Assert.Contains("0 to 1440", await wrong.Text(), StringComparison.Ordinal);
-        Assert.StartsWith(Member.GetListUrl(page), set.Target(), StringComparison.Ordinal);
+        Assert.Contains("45 minutes", (await set.Page()).Read("#deadline-message"), StringComparison.Ordinal);
         var offer = await app.CreateClient().Page(link);
         Assert.Contains("45 minutes", offer.Body!.TextContent, StringComparison.Ordinal);
     }

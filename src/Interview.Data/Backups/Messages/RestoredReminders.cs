@@ -45,12 +45,12 @@ internal sealed class RestoredReminders(InterviewDb db, MessageSnapshot old, Dat
             .ToListAsync();
         foreach (var assessment in due)
         {
-            if (!old.Assessments.TryGetValue(assessment.Id, out var latest)
-                || latest.DeletionWarnedOf == assessment.KeepUntil)
-            {
-                await db.Assessments.Where(row => row.Id == assessment.Id)
-                    .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DeletionWarnedOf, assessment.KeepUntil));
-            }
+            // If the date was postponed since the backup, the owners need the warning again.
+            var warnedOf = old.Assessments.TryGetValue(assessment.Id, out var latest)
+                ? latest.DeletionWarnedOf
+                : assessment.KeepUntil;
+            await db.Assessments.Where(row => row.Id == assessment.Id)
+                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DeletionWarnedOf, warnedOf));
         }
     }
 

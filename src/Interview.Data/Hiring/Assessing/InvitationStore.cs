@@ -188,6 +188,12 @@ internal static partial class InvitationStore
             await TeamNotifications.NotifyFinished(db, row.Id, now);
         }
 
+        // A new link can restart the days to start, without a new status that would tell a tracking system.
+        var renewed = changes.Where(change => change.After.KeyHash != change.Before.Row.KeyHash
+            && change.After.Deadline != change.Before.Row.Deadline
+            && !HasNewStatus(change.Before, change.After));
+        await WebhookEvents.NotifyTrackersOfDeadlines(db, renewed.Select(change => change.After), now);
+
         var updated = changes.Where(change => HasNewStatus(change.Before, change.After)).Select(change => change.After);
         foreach (var rows in updated.GroupBy(row => row.AssessmentId))
         {

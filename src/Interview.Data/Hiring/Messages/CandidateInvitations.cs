@@ -1,5 +1,6 @@
 using Interview.Data.Emails;
 using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Reports;
 using Interview.Data.Model;
 using Microsoft.EntityFrameworkCore;
 
@@ -35,11 +36,18 @@ internal static class CandidateInvitations
         return state;
     }
 
+    /// <summary>Queries those who haven't started, weren't declined at any stage, and didn't ask to leave.</summary>
+    public static IQueryable<CandidateRow> QueryWaiting(InterviewDb db, IQueryable<CandidateRow> invited) => invited
+        .Where(row => row.SessionId == null && row.KeyHash != null && row.Name != null && row.DeletionAskedAt == null)
+        .Where(row => row.Decision != Decision.Decline && !db.LiveInterviews.Any(interview =>
+            interview.CandidateId == row.Id && interview.Decision == Decision.Decline && interview.CanceledAt == null));
+
     /// <summary>Loads an invitation, or returns null if it's too late to invite the candidate.</summary>
     public static async Task<InvitationEmail?> LoadEmail(
         InterviewDb db, EmailEncryption encryption, Guid candidate, DateTimeOffset now)
     {
-        var row = await db.Candidates.SingleOrDefaultAsync(row => row.Id == candidate && row.Name != null);
+        var query = db.Candidates.Where(row => row.Id == candidate && row.Name != null);
+        var row = await query.SingleOrDefaultAsync();
         if (row is null)
         {
             return null;
@@ -50,7 +58,7 @@ internal static class CandidateInvitations
         var to = await Addressee.Load(db, test, row, key, CancellationToken.None);
 
         // Someone who has started got their link another way. They may still need it on another device.
-        if (row.SessionId is null && (!row.AwaitsTest || to.Facts.Deadline <= now))
+        if (row.SessionId is null && (to.Facts.Deadline <= now || !await QueryWaiting(db, query).AnyAsync()))
         {
             return null;
         }

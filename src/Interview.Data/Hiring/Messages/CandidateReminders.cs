@@ -8,7 +8,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Interview.Data.Hiring.Messages;
 
-/// <summary>Reminds candidates who haven't started, once, two days before their deadline.</summary>
+/// <summary>Reminds candidates who haven't started two days before their deadline, once for each deadline.</summary>
 public sealed class CandidateReminders(
     ITransactionRunner transactions,
     IDbContextFactory<InterviewDb> contexts,
@@ -58,11 +58,8 @@ public sealed class CandidateReminders(
     {
         var latestDeadline = now + LeadTime;
         var reminding = db.Assessments.Where(row => row.Terms.Reminds && row.Terms.OpensAt <= now);
-        var waiting = candidates.Where(row => row.SessionId == null
-            && row.EmailState == EmailState.Sent
-            && row.Email != null
-            && row.DeletionAskedAt == null
-            && row.Decision == Decision.Open);
+        var waiting = CandidateInvitations.QueryWaiting(db, candidates)
+            .Where(row => row.EmailState == EmailState.Sent && row.Decision == Decision.Open);
         return InvitationRecord.Query(db, waiting, now)
             .Where(invitation => invitation.Deadline > now && invitation.Deadline <= latestDeadline)
             .Where(invitation => reminding.Any(row => row.Id == invitation.Row.AssessmentId))

@@ -64,7 +64,8 @@ internal static class DecisionMessageWriter
             return;
         }
 
-        var statuses = await DecisionStatusReader.ListUnredacted(context, queued.ConvertAll(email => email.Stage));
+        var stages = queued.ConvertAll(email => email.Stage);
+        var statuses = await DecisionStatusReader.ListUnredacted(context, stages, records);
         foreach (var status in statuses.Where(status => !status.IsSentCurrent))
         {
             var email = queued.Find(email => email.Stage == status.Id)!;

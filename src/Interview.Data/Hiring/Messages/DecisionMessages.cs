@@ -83,9 +83,14 @@ public sealed class DecisionMessages(TeamAuthorizer authorizer, WrittenAnswers w
         InterviewDb db, EmailEncryption encryption, EmailRow email, DateTimeOffset now)
     {
         var record = email.CandidateId!.Value;
-        if (await TeamContext.FindForCandidate(db, record, now) is not { } context
-            || await DecisionStatusReader.ListUnredacted(context, [email.InterviewId ?? record])
-                is not [{ IsSentCurrent: true } status])
+        if (await TeamContext.FindForCandidate(db, record, now) is not { } context)
+        {
+            return null;
+        }
+
+        var records = await CandidateIdentity.ListRecords(context, record);
+        var statuses = await DecisionStatusReader.ListUnredacted(context, [email.InterviewId ?? record], records);
+        if (statuses is not [{ IsSentCurrent: true } status])
         {
             return null;
         }

@@ -20,9 +20,12 @@ internal sealed class DecisionStatusReader(TeamContext context, WrittenAnswers w
         context.QueryInterviews().Where(row => ids.Contains(row.Id)));
 
     /// <summary>Lists the given tests and interviews for a command, which shows none of them.</summary>
-    public static async Task<List<DecisionStatus>> ListUnredacted(TeamContext context, List<Guid> ids)
+    /// <param name="records">All records of the people whom they belong to.</param>
+    public static async Task<List<DecisionStatus>> ListUnredacted(
+        TeamContext context, List<Guid> ids, List<Guid> records)
     {
-        var roles = await LatestDecisions.LoadByStage(context, CancellationToken.None);
+        var interviews = context.QueryInterviews().Where(row => records.Contains(row.CandidateId));
+        var roles = await LatestDecisions.LoadByStage(context, interviews, CancellationToken.None);
         List<DecisionStatus> statuses =
         [
             .. await QueryTests(context, context.Db.Candidates.Where(row => ids.Contains(row.Id))).ToListAsync(),
@@ -50,7 +53,7 @@ internal sealed class DecisionStatusReader(TeamContext context, WrittenAnswers w
         sent is null || message is null || at is null ? null : new(sent.Value, message, at.Value, email);
 
     private async Task<Dictionary<Guid, LatestDecision>> LoadRoles() =>
-        _roles ??= await LatestDecisions.LoadByStage(context, cancel);
+        _roles ??= await LatestDecisions.LoadByStage(context, context.QueryInterviews(), cancel);
 
     private async Task<List<DecisionStatus>> Load(
         IQueryable<CandidateRow> tests, IQueryable<LiveInterviewRow> interviews)

@@ -27,6 +27,11 @@ internal static class InvitationChanges
         }
 
         var changes = await PublishChanges(db, invited, before, context.Now);
+        if (changes.Count == 0)
+        {
+            return new List<SavedInvitationChange>();
+        }
+
         var emailed = canEmail ? changes.FindAll(HasEmailedInvitation) : [];
         var unqueued = await ListUnqueued(db, emailed);
         if (unqueued.Count > 0 && !await InvitationEmails.TryReserveQuota(context, unqueued.Count))
@@ -36,10 +41,23 @@ internal static class InvitationChanges
         }
 
         await Enqueue(db, unqueued, context.Now);
-        await ClearRemindersThatAreNear(db, emailed, context.Now);
+        await RenewQueued(db, emailed, context.Now);
+        await RescheduleReminders(db, emailed, context.Now);
         var emailedIds = emailed.Select(changed => changed.Row.Id).ToHashSet();
         return changes.ConvertAll(changed =>
             new SavedInvitationChange(changed.Change, emailedIds.Contains(changed.Row.Id)));
+    }
+
+    /// <summary>Does the same for a command that can change the time limit of a set's tests.</summary>
+    public static Task ApplyToSet(TeamContext context, Guid set, Func<Task> command)
+    {
+        var tests = context.QueryAssessments().Where(row => row.SetId == set).Select(row => row.Id);
+        var invited = context.Db.Candidates.Where(row => tests.Contains(row.AssessmentId));
+        return Apply(context, invited, canEmail: true, async () =>
+        {
+            await command();
+            return TeamOutcome.Succeeded;
+        });
     }
 
     /// <summary>Does the same for a change that the app makes itself, such as making up for an outage.</summary>
@@ -55,24 +73,27 @@ internal static class InvitationChanges
 
         var ids = before.Keys.ToList();
         var changes = await PublishChanges(db, db.Candidates.Where(row => ids.Contains(row.Id)), before, now);
-        await Enqueue(db, await ListUnqueued(db, changes), now);
+        await Enqueue(db, await ListUnqueued(db, changes.FindAll(HasEmailedInvitation)), now);
     }
 
     /// <summary>Loads what a candidate has to be told, or returns null if they know it or can't use it.</summary>
     public static async Task<InvitationChange?> LoadEmail(
         InterviewDb db, Guid candidate, InvitationFacts before, DateTimeOffset now)
     {
-        var waiting = await LoadWaiting(db, db.Candidates.Where(row => row.Id == candidate));
+        var waiting = await LoadWaiting(
+            db, db.Candidates.Where(row => row.Id == candidate && row.EmailState == EmailState.Sent));
         return waiting is [var (_, to)] && to.Facts.IsNewsAfter(before, now) ? new InvitationChange(to, before) : null;
     }
 
-    /// <summary>Queues a correction if the facts changed while an email was being sent.</summary>
-    /// <param name="known">What the candidate knows after that email.</param>
+    /// <summary>Records what a candidate knows, and queues a correction if the facts have changed meanwhile.</summary>
+    /// <param name="known">What the email that was just sent or canceled leaves them with.</param>
     public static async Task CorrectIfOutdated(
         InterviewDb db, Guid candidate, InvitationFacts known, DateTimeOffset now)
     {
-        if (await LoadEmail(db, candidate, known, now) is null
-            || await QueryQueued(db).AnyAsync(row => row.CandidateId == candidate))
+        var details = new PendingChange(known).Serialize();
+        var queuedCount = await QueryQueued(db).Where(row => row.CandidateId == candidate)
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Details, details));
+        if (queuedCount > 0 || await LoadEmail(db, candidate, known, now) is null)
         {
             return;
         }
@@ -81,9 +102,6 @@ internal static class InvitationChanges
         db.Emails.Add(CreateRow(candidate, known, now) with { DueAt = now + EmailQueue.Lease });
         await db.SaveChangesAsync();
     }
-
-    private static IQueryable<CandidateRow> QueryWaiting(IQueryable<CandidateRow> invited) =>
-        invited.Where(row => row.SessionId == null && row.KeyHash != null && row.Name != null);
 
     private static IQueryable<EmailRow> QueryQueued(InterviewDb db) =>
         db.Emails.Where(row => row.Later == FollowUpEmailKind.Change);
@@ -97,9 +115,9 @@ internal static class InvitationChanges
     private static async Task<List<(CandidateRow Row, Addressee To)>> LoadWaiting(
         InterviewDb db, IQueryable<CandidateRow> invited)
     {
-        var rows = await QueryWaiting(invited).OrderBy(row => row.Number).ToListAsync();
+        var rows = await CandidateInvitations.QueryWaiting(db, invited).OrderBy(row => row.Number).ToListAsync();
         var people = new List<(CandidateRow, Addressee)>();
-        foreach (var candidates in rows.Where(row => row.AwaitsTest).GroupBy(row => row.AssessmentId))
+        foreach (var candidates in rows.GroupBy(row => row.AssessmentId))
         {
             var test = await db.Assessments.SingleAsync(row => row.Id == candidates.Key);
             var team = await Addressee.LoadTeamName(db, test, CancellationToken.None);
@@ -118,33 +136,31 @@ internal static class InvitationChanges
         InterviewDb db, IQueryable<CandidateRow> invited, Dictionary<Guid, InvitationFacts> before, DateTimeOffset now)
     {
         // A sender takes the same lock to record an email. So either it sees this change, or we see its email.
-        await InvitationStore.Lock(QueryWaiting(invited));
+        await InvitationStore.Lock(invited.Where(row => row.SessionId == null));
         var changes = new List<Changed>();
         foreach (var (row, to) in await LoadWaiting(db, invited))
         {
-            if (!before.TryGetValue(row.Id, out var known) || !to.Facts.IsNewsAfter(known, now))
+            if (before.TryGetValue(row.Id, out var known) && to.Facts.IsNewsAfter(known, now))
             {
-                continue;
-            }
-
-            changes.Add(new Changed(row, new InvitationChange(to, known)));
-            if (row.Tracker is not null && to.Facts.Deadline != known.Deadline)
-            {
-                await WebhookEvents.NotifyTracker(db, WebhookEvents.InvitationUpdated, row, now);
+                changes.Add(new Changed(row, new InvitationChange(to, known)));
             }
         }
 
+        var rescheduled = changes.Where(changed => changed.HasNewDeadline).Select(changed => changed.Row);
+        await WebhookEvents.NotifyTrackersOfDeadlines(db, rescheduled, now);
         return changes;
     }
 
     /// <summary>Lists those who need a new email. One that's still in the queue will have the new facts.</summary>
-    private static async Task<List<Changed>> ListUnqueued(InterviewDb db, List<Changed> changes)
+    /// <remarks>An invitation in the team's own words may not state them, so the change follows it.</remarks>
+    private static async Task<List<Changed>> ListUnqueued(InterviewDb db, List<Changed> emailed)
     {
-        var sent = changes.FindAll(changed => changed.Row.EmailState == EmailState.Sent);
-        var ids = sent.ConvertAll(changed => changed.Row.Id);
+        var uninformed = emailed.FindAll(changed =>
+            changed.Row.EmailState == EmailState.Sent || changed.Change.To.Terms.EmailText.Length > 0);
+        var ids = uninformed.ConvertAll(changed => changed.Row.Id);
         var queued = await QueryQueued(db).Select(row => row.CandidateId!.Value).Where(id => ids.Contains(id))
             .ToHashSetAsync();
-        return sent.FindAll(changed => !queued.Contains(changed.Row.Id));
+        return uninformed.FindAll(changed => !queued.Contains(changed.Row.Id));
     }
 
     private static Task<int> Enqueue(InterviewDb db, List<Changed> changes, DateTimeOffset now)
@@ -153,16 +169,31 @@ internal static class InvitationChanges
         return db.SaveChangesAsync();
     }
 
-    /// <summary>A reminder would arrive right after the email about the change, and say the same.</summary>
-    private static Task<int> ClearRemindersThatAreNear(InterviewDb db, List<Changed> emailed, DateTimeOffset now)
+    /// <summary>An email that's already waiting covers this change too, so it gets the full time again.</summary>
+    private static Task<int> RenewQueued(InterviewDb db, List<Changed> emailed, DateTimeOffset now)
     {
-        var ids = (
-            from changed in emailed
-            let to = changed.Change.To
-            where !CandidateReminders.IsEarlyEnough(to.Terms, now, to.Facts.Deadline)
-            select changed.Row.Id).ToList();
-        return InvitationStore.ClearReminder(db.Candidates.Where(row => ids.Contains(row.Id)));
+        var ids = emailed.ConvertAll(changed => changed.Row.Id);
+        return QueryQueued(db).Where(row => ids.Contains(row.CandidateId!.Value))
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ExpiresAt, now + EmailQueue.MaxLifetime));
     }
 
-    private sealed record Changed(CandidateRow Row, InvitationChange Change);
+    /// <summary>A new deadline gets its own reminder, unless that would arrive right after this email.</summary>
+    private static async Task RescheduleReminders(InterviewDb db, List<Changed> emailed, DateTimeOffset now)
+    {
+        var byHasTime = emailed.ToLookup(changed =>
+            CandidateReminders.IsEarlyEnough(changed.Change.To.Terms, now, changed.Change.To.Facts.Deadline));
+        await InvitationStore.AwaitReminder(Query(byHasTime[true].Where(changed => changed.HasNewDeadline)));
+        await InvitationStore.ClearReminder(Query(byHasTime[false]));
+
+        IQueryable<CandidateRow> Query(IEnumerable<Changed> changes)
+        {
+            var ids = changes.Select(changed => changed.Row.Id).ToList();
+            return db.Candidates.Where(row => ids.Contains(row.Id));
+        }
+    }
+
+    private sealed record Changed(CandidateRow Row, InvitationChange Change)
+    {
+        public bool HasNewDeadline => Change.To.Facts.Deadline != Change.Before.Deadline;
+    }
 }

@@ -78,9 +78,9 @@ internal static class LatestDecisions
     /// decision that an upgrade also gave to its interview.
     /// </remarks>
     public static async Task<Dictionary<Guid, LatestDecision>> LoadByStage(
-        TeamContext context, CancellationToken cancel)
+        TeamContext context, IQueryable<LiveInterviewRow> interviews, CancellationToken cancel)
     {
-        var decided = context.QueryInterviews().Where(row => row.Decision != Decision.Open || row.SentDecision != null);
+        var decided = interviews.Where(row => row.Decision != Decision.Open || row.SentDecision != null);
         var testIds = await InterviewTestMatcher.MatchWithNextStage(context, decided, cancel);
         var ids = testIds.Values.ToList();
         var tests = QueryTests(context.Db, context.Db.Candidates.Where(row => EF.Parameter(ids).Contains(row.Id)));

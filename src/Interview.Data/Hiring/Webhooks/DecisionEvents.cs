@@ -53,11 +53,11 @@ internal static class DecisionEvents
         }
 
         var records = events.ConvertAll(decided => decided.Record);
-        var tests = await context.Db.Candidates.Where(row => records.Contains(row.Id))
-            .ToDictionaryAsync(row => row.Id);
-        foreach (var (record, decision, interview) in events)
+        var rows = await context.Db.Candidates.Where(row => records.Contains(row.Id)).ToDictionaryAsync(row => row.Id);
+        var latest = await LoadLatest(context, records);
+        foreach (var (record, decision, interview) in events.Where(decided => latest.ContainsKey(decided.Record)))
         {
-            await WebhookEvents.PublishDecision(context, tests[record], decision, interview);
+            await WebhookEvents.PublishDecision(context, rows[record], decision, interview, latest[record].Decision);
         }
     }
 

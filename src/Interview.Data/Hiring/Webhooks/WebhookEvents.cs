@@ -45,11 +45,17 @@ internal static class WebhookEvents
     public static Task Publish(InterviewDb db, string type, CandidateRow candidate, DateTimeOffset now) =>
         Publish(db, type, candidate, ToEventData(candidate), now);
 
-    /// <summary>Publishes the decision on a test or on one of its interviews.</summary>
-    /// <remarks>The latest decision of them all is added when the message is sent.</remarks>
-    public static Task PublishDecision(TeamContext context, CandidateRow test, Decision decision, Guid? interview)
+    /// <summary>Publishes the decision on a test or on one of its interviews, and the latest of them all.</summary>
+    /// <remarks><see cref="DeliveryQueue.WriteMessage"/> reads the latest decision again for each attempt.</remarks>
+    public static Task PublishDecision(
+        TeamContext context, CandidateRow test, Decision decision, Guid? interview, Decision latest)
     {
-        var data = ToEventData(test) with { Decision = Format(decision), InterviewId = interview };
+        var data = ToEventData(test) with
+        {
+            Decision = Format(decision),
+            InterviewId = interview,
+            LatestDecision = Format(latest),
+        };
         return Publish(context.Db, CandidateDecided, test, data, context.Now);
     }
 
@@ -84,6 +90,21 @@ internal static class WebhookEvents
         var tracker = QueryReceivers(db, candidate.AssessmentId)
             .Where(row => row.Tracker != null && row.Tracker == candidate.Tracker);
         return Publish(db, tracker, type, ToEventData(candidate), now);
+    }
+
+    /// <summary>Tells these candidates' tracking systems that their deadlines have changed.</summary>
+    public static async Task NotifyTrackersOfDeadlines(
+        InterviewDb db, IEnumerable<CandidateRow> candidates, DateTimeOffset now)
+    {
+        foreach (var tracked in candidates.Where(row => row.Tracker is not null).GroupBy(row => row.AssessmentId))
+        {
+            var trackers = await QueryReceivers(db, tracked.Key).Where(row => row.Tracker != null).ToListAsync();
+            var deliveries =
+                from candidate in tracked
+                join tracker in trackers on candidate.Tracker equals tracker.Tracker
+                select CreateDelivery(tracker.Id, InvitationUpdated, ToEventData(candidate), now, due: now);
+            await Enqueue(db, [.. deliveries], now);
+        }
     }
 
     /// <summary>

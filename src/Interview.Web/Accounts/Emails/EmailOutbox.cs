@@ -1,4 +1,6 @@
 using System.Diagnostics;
+using System.Security.Cryptography;
+using System.Text;
 using System.Threading.Channels;
 using Interview.Data.Emails;
 using MimeKit;
@@ -59,14 +61,7 @@ public sealed class EmailOutbox(
     {
         while (!cancel.IsCancellationRequested && await queue.Take(CancellationToken.None) is { } due)
         {
-            var email = due.Content is { } content ? await writer.Write(content, CancellationToken.None) : null;
-            if (email is null && due.Content is not null)
-            {
-                await queue.Cancel(due.Id, CancellationToken.None);
-                continue;
-            }
-
-            var (state, canContinue) = await TrySend(due.Id, email);
+            var (state, canContinue) = await TrySend(due);
             await queue.RecordOutcome(due, state, CancellationToken.None);
             if (state is EmailState.Refused or EmailState.GivenUp)
             {
@@ -83,18 +78,23 @@ public sealed class EmailOutbox(
         return true;
     }
 
-    private async Task<(EmailState State, bool CanContinue)> TrySend(Guid id, Email? email)
+    private async Task<(EmailState State, bool CanContinue)> TrySend(DueEmail due)
     {
-        if (email is null)
+        if (due.Content is null)
         {
             log.LogWarning("An email expired before the mail server accepted it.");
             return (EmailState.GivenUp, true);
         }
 
+        if (await writer.Write(due.Content, CancellationToken.None) is not { } email)
+        {
+            return (EmailState.NoServer, true);
+        }
+
         try
         {
             using var timeout = new CancellationTokenSource(SendTimeout);
-            using var mail = BuildMessage(id, email);
+            using var mail = BuildMessage(due.Id, email);
             await delivery!.Send(mail, timeout.Token);
             return (HasMailServer ? EmailState.Sent : EmailState.NoServer, true);
         }
@@ -111,6 +111,7 @@ public sealed class EmailOutbox(
     private MimeMessage BuildMessage(Guid id, Email email)
     {
         var site = delivery!.From;
+        var textHash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(email.Text)).AsSpan(0, 4));
         var mail = new MimeMessage
         {
             Subject = email.Subject,
@@ -120,8 +121,9 @@ public sealed class EmailOutbox(
                 new TextPart("html") { Text = EmailLayout.RenderHtml(email) },
             },
 
-            // Unlike the default, this ID is the same for every attempt and doesn't contain this machine's name.
-            MessageId = $"{id:n}@{site.Domain}",
+            // Unlike the default, this ID doesn't contain this machine's name. It changes only with the text, so that a
+            // mailbox drops an attempt that repeats an earlier one, but not one with newer facts.
+            MessageId = $"{id:n}.{textHash}@{site.Domain}",
             From = { new MailboxAddress(EmailLayout.FormatSender(email, site.Name), site.Address) },
             To = { new MailboxAddress("", email.Address) },
         };

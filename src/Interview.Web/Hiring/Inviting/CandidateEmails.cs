@@ -88,7 +88,7 @@ internal static partial class CandidateEmails
         };
     }
 
-    /// <summary>Builds the only reminder that a candidate gets.</summary>
+    /// <summary>Builds the reminder of a candidate's deadline.</summary>
     /// <param name="link">Their link; null where it isn't known.</param>
     public static Email BuildReminder(Addressee to, string? link) => CreateEmail(
         to,
@@ -100,7 +100,7 @@ internal static partial class CandidateEmails
             + $"{AssessmentText.FormatTime(to.Terms, to.Terms.ClampDeadline(to.Person.Deadline))}: {to.Terms.Title}. "
             + $"It takes {to.Terms.Minutes + to.Person.ExtraMinutes} minutes.",
             link is null ? "The link is in your invitation." : $"This link is only for you:\n{link}",
-            "This is our only reminder.",
+            "This is our only reminder of this deadline.",
             FormatContactLine(to.Terms)));
 
     /// <summary>

@@ -19,7 +19,8 @@ internal static class InvitationChangeEmails
         }
         else
         {
-            paragraphs.Add($"{to.Team} {news}: {to.Terms.Title}. {DescribeStart(to, now)} Your link stays the same.");
+            paragraphs.Add(
+                $"Your test with {to.Team} {news}: {to.Terms.Title}. {DescribeStart(to, now)} Your link is the same.");
             if (to.Facts.Minutes != before.Minutes)
             {
                 paragraphs.Add($"You now have {to.Facts.Minutes} minutes for it, instead of {before.Minutes}.");
@@ -38,9 +39,9 @@ internal static class InvitationChangeEmails
     private static (string Topic, string News) Describe(InvitationChange change) =>
         change.To.Facts.Deadline.CompareTo(change.Before.Deadline) switch
         {
-            < 0 => ("Earlier deadline", "has set an earlier deadline for your test"),
-            > 0 => ("Later deadline", "has set a later deadline for your test"),
-            _ => ("Changed", "has changed your test"),
+            < 0 => ("Earlier deadline", "has an earlier deadline"),
+            > 0 => ("Later deadline", "has a later deadline"),
+            _ => ("Changed", "has changed"),
         };
 
     private static string DescribeStart(Addressee to, DateTimeOffset now)

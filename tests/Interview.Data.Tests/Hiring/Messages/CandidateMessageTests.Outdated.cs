@@ -4,7 +4,9 @@ using Interview.Data.Hiring.Assessing;
 using Interview.Data.Hiring.Messages;
 using Interview.Data.Hiring.Records;
 using Interview.Data.Hiring.Reports;
+using Interview.Data.Model;
 using Interview.Data.Tests.Shortcuts;
+using Interview.Data.Upgrades;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Hiring.Messages;
@@ -130,6 +132,81 @@ public abstract partial class CandidateMessageTests
         Assert.Empty(await Reminders(team));
         database.Clock.Advance(deadline - database.Clock.Now - TimeSpan.FromDays(1));
         Assert.Single(await Reminders(team));
+    }
+
+    [Fact]
+    public async Task A_deadline_that_was_shortened_and_extended_again_still_gets_its_reminder()
+    {
+        var (team, assessment, _) = await Invited("ann");
+        await CloseIn(team, assessment, days: 1);
+        await CloseIn(team, assessment, days: 20);
+        await database.Delivers();
+
+        database.Clock.Advance(TimeSpan.FromDays(19));
+
+        Assert.Single(await Reminders(team));
+    }
+
+    [Fact]
+    public async Task A_deadline_that_a_reminder_gave_is_corrected_when_the_earlier_one_is_restored()
+    {
+        var (team, assessment, _) = await Invited("ann");
+        var original = First(team).Terms.ClosesAt;
+        database.Clock.Advance(TimeSpan.FromDays(5.5));
+        await database.Services.GetRequiredService<CandidateReminders>().EnqueueDue(Cancel);
+        database.Clock.Advance(TimeSpan.FromSeconds(1));
+        await CloseIn(team, assessment, days: 1);
+        var reminder = (await database.Emails.Take(Cancel))!;
+        await database.Emails.RecordOutcome(reminder, EmailState.Sent, Cancel);
+
+        await Close(team, assessment, original);
+
+        Assert.IsType<ReminderEmail>(reminder.Content);
+        Assert.Equal(original, Assert.Single(await database.Delivers<InvitationChange>()).To.Facts.Deadline);
+    }
+
+    [Fact]
+    public async Task A_change_that_is_refused_makes_the_invitation_undelivered()
+    {
+        var (team, assessment, _) = await Invited("ann");
+        await CloseIn(team, assessment, days: 3);
+
+        await database.Delivers(EmailState.Refused);
+
+        var invited = await database.Candidates.ListForAssessment(team.Owner, team.Id, assessment, Cancel);
+        Assert.Equal(InvitationStatus.Undelivered, Assert.Single(invited!).Status);
+    }
+
+    [Fact]
+    public async Task A_change_follows_a_waiting_invitation_that_is_in_the_teams_own_words()
+    {
+        var team = await TestTeam.Create(database);
+        var first = First(team) with { Terms = First(team).Terms with { EmailText = "You have a week." } };
+        var answer = await database.Repeatable.InviteFirst(team.Curator, team.Id, first, Inviting("ann"), Cancel);
+        await database.Delivers(EmailState.Delayed);
+
+        await CloseIn(team, answer.Value!.Assessment, days: 3);
+
+        database.Clock.Advance(TimeSpan.FromMinutes(1));
+        Assert.Equal(["Invitation", "Change"], (await database.Delivers()).Select(email => email.Subject));
+    }
+
+    [Fact]
+    public async Task An_email_about_an_earlier_deadline_that_format_9_queued_has_the_current_one()
+    {
+        var (team, assessment, links) = await Invited("ann");
+        var text = new Email("ann@example.org", "Earlier deadline: your test with Payments", "Start by tomorrow.");
+        await using var db = database.Context();
+        db.Emails.Add(EmailRow.ForCandidate(links[0].Candidate, FollowUpEmailKind.Reminder, database.Clock.Now) with
+        {
+            Locked = database.Services.GetRequiredService<EmailEncryption>().Protect(text),
+        });
+        await db.SaveChangesAsync(Cancel);
+
+        await ActivatorUtilities.CreateInstance<Step14QueuedEmails>(database.Services).Run(db, Cancel);
+        var deadline = await CloseIn(team, assessment, days: 20);
+
+        Assert.Equal([new Email("ann@example.org", "Change", $"{deadline:O}")], await database.Delivers());
     }
 
     [Fact]

@@ -1,5 +1,4 @@
 using Interview.Data.Crash;
-using Interview.Data.Emails;
 using Interview.Data.Hiring;
 using Interview.Data.Hiring.Api;
 using Interview.Data.Hiring.Assessing;

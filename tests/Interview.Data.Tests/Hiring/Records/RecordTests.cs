@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Interview.Data.Emails;
 using Interview.Data.Hiring;
 using Interview.Data.Hiring.Api;
 using Interview.Data.Hiring.Assessing;
@@ -8,6 +7,7 @@ using Interview.Data.Hiring.Records;
 using Interview.Data.Hiring.Reports;
 using Interview.Data.Hiring.Sets;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Hiring.Messages;
 using Interview.Data.Tests.Shortcuts;
 using Microsoft.EntityFrameworkCore;
 
@@ -71,15 +71,16 @@ public abstract class RecordTests(Database database)
         await using var db = database.Context();
         await db.Accounts.Where(row => row.Id == team.Owner || row.Id == team.Curator)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.EmailConfirmed, true), Cancel);
+        var emailCount = 0;
 
         Assert.Equal((0, 0), await After(days: 75));
         Assert.Equal((1, 1), await After(days: 2));
         Assert.Equal((1, 1), await After(days: 1));
         await database.Assessments.UpdateTerms(
             team.Owner, team.Id, round.Assessment, terms with { KeepUntil = terms.KeepUntil.AddDays(30) }, round.Later);
-        Assert.Equal((0, 1), await After(days: 1));
-        Assert.Equal((1, 2), await After(days: 30));
-        Assert.Equal((0, 2), await After(days: 12));
+        Assert.Equal((0, 2), await After(days: 1));
+        Assert.Equal((1, 3), await After(days: 30));
+        Assert.Equal((0, 3), await After(days: 12));
         await database.CandidateData.DeleteDue(Cancel);
 
         var log = await round.Log();
@@ -91,10 +92,8 @@ public abstract class RecordTests(Database database)
         {
             database.Clock.Advance(TimeSpan.FromDays(days));
             await warnings.EnqueueDue(Cancel);
-            return (
-                (await warnings.ListForTeam(team.Curator, team.Id, Cancel))!.Count,
-                await db.Emails.CountAsync(
-                    row => row.AccountId == team.Owner || row.AccountId == team.Curator, Cancel));
+            emailCount += (await database.Delivers<DeletionEmail>()).Count(email => email.Warning.Team == team.Id);
+            return ((await warnings.ListForTeam(team.Curator, team.Id, Cancel))!.Count, emailCount);
         }
     }
 

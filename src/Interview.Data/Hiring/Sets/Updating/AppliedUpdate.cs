@@ -1,3 +1,4 @@
+using Interview.Data.Hiring.Messages;
 using Interview.Data.Hiring.Reports;
 using Interview.Data.Hiring.Webhooks;
 using Interview.Data.Model;
@@ -42,7 +43,7 @@ public sealed class AppliedUpdate
 
         foreach (var test in _tests)
         {
-            await Restore(context, test);
+            await InvitationChanges.ApplyToSet(context, test.Before.SetId, () => Restore(context, test));
             await context.WriteAuditEntry(TeamAction.UndidTestUpdate, test.Before.Id);
         }
 

@@ -34,7 +34,8 @@ public sealed class PendingEditLoader(QuestionSets sets, QuestionSnapshots snaps
         if (minutes != rows.Live.Definition.Minutes && tests.Find(test => test.Terms.Minutes != minutes) is { } other)
         {
             var limit = new TextChange($"{other.Terms.Minutes} min", $"{minutes} min");
-            edits.Add(new SetEdit(EditEffect.Separate, "Time limit", Note: "") { Texts = [limit] });
+            const string Note = "Tell any candidates whose link you sent yourself";
+            edits.Add(new SetEdit(EditEffect.Separate, "Time limit", Note) { Texts = [limit] });
         }
 
         return new PendingEdits(row, tests, draft, rows, questions, [.. edits]);

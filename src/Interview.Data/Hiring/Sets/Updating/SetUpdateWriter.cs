@@ -1,4 +1,5 @@
 using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Messages;
 using Interview.Data.Hiring.Reports;
 using Interview.Data.Hiring.Webhooks;
 using Interview.Data.Model;
@@ -19,11 +20,13 @@ internal sealed class SetUpdateWriter(TeamContext context, SetUpdatePlan update,
         var version = await QuestionSets.AddVersion(context, pending.Set.Id, snapshot);
         var writer = new SetUpdateWriter(context, update, snapshot, version);
         var tests = new List<UpdatedTest>();
-        foreach (var test in update.Tests)
+        await InvitationChanges.ApplyToSet(context, pending.Set.Id, async () =>
         {
-            tests.Add(await writer.Write(test));
-        }
-
+            foreach (var test in update.Tests)
+            {
+                tests.Add(await writer.Write(test));
+            }
+        });
         return new AppliedUpdate(context.TeamId, update.DecisionId, tests);
     }
 

@@ -1,10 +1,13 @@
 using Interview.Data.Hiring;
+using Interview.Data.Hiring.Api;
 using Interview.Data.Hiring.Assessing;
 using Interview.Data.Hiring.Members;
+using Interview.Data.Hiring.Messages;
 using Interview.Data.Hiring.PassingScores;
 using Interview.Data.Hiring.Reports;
 using Interview.Data.Hiring.Sets;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Hiring.Messages;
 using Interview.Data.Tests.Shortcuts;
 
 namespace Interview.Data.Tests.Hiring.Sets.Updating;
@@ -55,6 +58,22 @@ public abstract class SeparateUpdateTests(Database database)
 
         async Task<TeamResult<string>> Enroll() => await test.Get<AssessmentLinks>()
             .Enroll(link.Value!, await database.Visitors.Create(Cancel), "Ann", "ann@example.org", Cancel);
+    }
+
+    [Fact]
+    public async Task A_new_time_limit_and_its_undo_are_emailed_to_those_who_have_not_started()
+    {
+        var test = await OpenTest.Create(database);
+        await test.Take("0");
+        var request = new InvitationRequest([new("Ann", "ann@example.org")]) { WantsEmails = true, CanEmail = true };
+        await database.Repeatable.Invite(test.Team.Curator, test.Team.Id, test.Id, request, Cancel);
+        await database.Delivers();
+        await test.SetSections(new SetSection("Core", 1, 40, IsShuffled: false, [test.First, test.Second]));
+
+        var update = await test.Update();
+        Assert.Equal(40, Assert.Single(await database.Delivers<InvitationChange>()).To.Facts.Minutes);
+        Assert.Equal(TeamOutcome.Succeeded, await test.Undo(update));
+        Assert.Equal(30, Assert.Single(await database.Delivers<InvitationChange>()).To.Facts.Minutes);
     }
 
     [Fact]
