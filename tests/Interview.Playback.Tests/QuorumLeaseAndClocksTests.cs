@@ -72,6 +72,32 @@ public sealed class QuorumLeaseAndClocksTests
         Assert.Equal("down=0&selected=", replicas[1].Change);
     }
 
+    [Theory]
+    [InlineData("quorum?n=3&w=2&r=2&down=1&holders-down=1", 0)]
+    [InlineData("quorum?n=3&w=1&r=2&down=0&holders-down=1", 0)]
+    [InlineData("quorum?n=5&w=3&r=3&down=0&holders-down=2", 0)]
+    [InlineData("quorum?n=5&w=3&r=3&down=0&holders-down=2", 1)]
+    public void A_tap_brings_back_a_replica_that_went_down_after_the_write(string link, int tapped)
+    {
+        var before = ListReplicas(link);
+
+        // The first of two values wins.
+        var after = ListReplicas(link.Replace("?", $"?{before[tapped].Change}&", StringComparison.Ordinal));
+
+        Assert.True(IsDown(before[tapped]));
+        Assert.Empty(after[tapped].Outages);
+        Assert.DoesNotContain(before.Zip(after), pair => pair.First.Outages.Count == 0 && IsDown(pair.Second));
+
+        static bool IsDown(QuorumScene.Replica replica) => replica.Outages.Count % 2 == 1;
+
+        static IReadOnlyList<QuorumScene.Replica> ListReplicas(string link)
+        {
+            var key = FrameKey.Parse(ScenarioCatalog.Find("quorum")!, link.Split('?')[1]);
+            var narrator = CreateNarrator($"quorum?{key.Settings.Query}", key.Selection);
+            return ((QuorumScene)narrator.Draw(narrator.Narrate(""))).Replicas;
+        }
+    }
+
     [Fact]
     public void A_long_lease_is_drawn_until_the_next_holder_has_written()
     {

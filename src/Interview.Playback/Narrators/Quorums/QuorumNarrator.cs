@@ -34,7 +34,7 @@ internal sealed class QuorumNarrator : Narrator<QuorumResult>
     private QuorumPlacement Placement => Shown.Placement;
 
     private QuorumScene Scene =>
-        field ??= new QuorumSceneBuilder(Placement.System, Trace, GetTime).Build(Down.ListToggles());
+        field ??= new QuorumSceneBuilder(Placement.System, Trace, GetTime).Build(ListTaps());
 
     private string[] DownNames => ListNames(replica => replica.IsDown);
 
@@ -51,7 +51,7 @@ internal sealed class QuorumNarrator : Narrator<QuorumResult>
                 ? "This read is the unluckiest one. Tap a replica to take it down."
                 : "Tap a replica to take it down or bring it back.",
             Selection = Down.Selection,
-            Taps = Down.ListToggles(),
+            Taps = ListTaps(),
         };
 
     public override StageScene Draw(Situation situation)
@@ -113,6 +113,18 @@ internal sealed class QuorumNarrator : Narrator<QuorumResult>
         {
             yield return moment;
         }
+    }
+
+    /// <summary>Returns each replica's tap. One that went down after the write has a setting of its own.</summary>
+    private string[] ListTaps()
+    {
+        var taps = Down.ListToggles();
+        foreach (var (index, number) in Down.LiveFirst.Take(Placement.HoldersDown).Index())
+        {
+            taps[number - 1] = $"holders-down={index}";
+        }
+
+        return taps;
     }
 
     private Moment NarrateStart()
