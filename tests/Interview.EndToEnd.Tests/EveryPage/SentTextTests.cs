@@ -16,7 +16,7 @@ public sealed class SentTextTests(Chromium chromium, AppProcess app) : BrowserTe
 
     [Theory]
     [InlineData("/try/programs"), InlineData("/try/log"), InlineData("/try/history")]
-    public async Task A_text_that_was_run_survives_a_reload_and_Back_without_the_examples_result(string address)
+    public async Task A_text_that_was_run_survives_a_reload_and_Back_with_its_result(string address)
     {
         await Open($"{address}?example=none");
         var mine = await Text.InputValueAsync() + "\n\n";
@@ -26,15 +26,45 @@ public sealed class SentTextTests(Chromium chromium, AppProcess app) : BrowserTe
         await Page.ReloadAsync();
 
         await Expect(Text).ToHaveValueAsync(mine);
-        await Expect(Result).ToBeHiddenAsync();
+        await Expect(Page.Locator(".try-result > h2")).ToBeFocusedAsync();
 
-        await Run();
         await Page.GetByRole(AriaRole.Link, new() { Name = "Docs", Exact = true }).ClickAsync();
         await Expect(Text).ToHaveCountAsync(0);
         await Page.GoBackAsync();
 
         await Expect(Text).ToHaveValueAsync(mine);
+        await Expect(Result).ToBeVisibleAsync();
+    }
+
+    [Fact]
+    public async Task An_edit_that_was_not_run_survives_a_reload_without_a_result()
+    {
+        await Open("/try/history");
+        await Text.FillAsync(History);
+        await Run();
+        await Text.FillAsync($"{History}\nC 300");
+
+        await Page.ReloadAsync(new() { WaitUntil = WaitUntilState.NetworkIdle });
+
+        await Expect(Text).ToHaveValueAsync($"{History}\nC 300");
+        await Expect(Page.GetByText("This text has no result yet.")).ToBeVisibleAsync();
         await Expect(Result).ToBeHiddenAsync();
+    }
+
+    [Fact]
+    public async Task After_a_reload_a_typed_race_has_its_own_result_and_is_under_no_examples_tab()
+    {
+        await Open("/try/programs");
+        var currentTab = Page.Locator("nav[aria-label=Examples] [aria-current]");
+        await Expect(currentTab).ToHaveCountAsync(1);
+        await Text.FillAsync((await Text.InputValueAsync()).Replace("likes", "votes", StringComparison.Ordinal));
+        await Run();
+
+        await Page.ReloadAsync();
+
+        await Expect(currentTab).ToHaveCountAsync(0);
+        await Expect(Result).ToContainTextAsync("votes");
+        await Expect(Result).ToBeVisibleAsync();
     }
 
     [Fact]

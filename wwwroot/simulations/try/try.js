@@ -18,6 +18,33 @@ function openLink() {
   sender = { link: `#shared=${shared}` };
 }
 
+// The tab keeps a typed text, but not its result. So a text that had a result is sent again when it comes back.
+const getRanKey = () => `ran ${location.pathname}${location.search}`;
+const isEdited = ({ text } = form().elements) => text.value !== text.defaultValue;
+
+function restoreResult() {
+  if (!form() || !isEdited() || !sessionStorage.getItem(getRanKey())) return;
+  sessionStorage.removeItem(getRanKey());
+  send();
+}
+
+// An example that was edited is no longer that example.
+function markExample() {
+  const tab = document.querySelector("[data-shown-example]");
+  if (tab && form()) tab.ariaCurrent = isEdited() ? null : "true";
+}
+
+document.addEventListener("draftrestored", () => {
+  markExample();
+  restoreResult();
+});
+
+document.addEventListener("input", ({ target, isTrusted }) => {
+  if (!form() || target.form !== form()) return;
+  markExample();
+  if (isTrusted) sessionStorage.removeItem(getRanKey());
+});
+
 document.addEventListener("change", ({ target }) => target.matches("#try [type=file]") && target.value && send());
 
 // After an edit, a reload must not open the link again.
@@ -59,6 +86,7 @@ window.Blazor.addEventListener("enhancedload", () => {
   form().elements.file.value = "";
   if (sent.link) history.replaceState(history.state, "", location.pathname + location.search + sent.link);
   const heading = document.querySelector(".try-result > h2");
+  if (heading && !sent.link) sessionStorage.setItem(getRanKey(), "yes");
   const next = sent.pager
     ? [...document.querySelectorAll(".try-pager button:enabled")].find((one) => one.textContent === sent.pager)
     : null;
@@ -68,3 +96,5 @@ window.Blazor.addEventListener("enhancedload", () => {
 
 window.addEventListener("hashchange", openLink);
 openLink();
+markExample();
+restoreResult();
