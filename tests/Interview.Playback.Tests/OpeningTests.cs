@@ -2,7 +2,6 @@ using Interview.Architecture.Tests;
 using Interview.Playback.Narrators;
 using Interview.Playback.Runs;
 using Interview.Playback.Widgets;
-using Interview.Simulation.Sandbox.Systems;
 using static Interview.Playback.Tests.WidgetFrameTests;
 
 namespace Interview.Playback.Tests;
@@ -75,19 +74,20 @@ public sealed class OpeningTests
     [InlineData("raft-election", "n=3", "/sandbox?system=raft&servers=3")]
     public void The_link_to_the_sandbox_keeps_the_servers_if_they_fit(string id, string query, string url)
     {
-        var view = Open(id, query);
+        var frame = CreateFrame(CreateWidget(id), query);
 
-        Assert.Equal(url, SandboxLink.GetUrl(SystemKind.Find(view.Story!.Sandbox)!, view));
+        Assert.Equal(url, frame.SandboxUrl);
     }
 
     [Fact]
     public void The_link_to_the_sandbox_keeps_the_run_of_a_raft_cluster()
     {
-        var view = Open("raft-election", "view=cluster&servers=3&rule=early&cluster-seed=9&acts=4000c0");
+        var frame = CreateFrame(
+            CreateWidget("raft-election"), "view=cluster&servers=3&rule=early&cluster-seed=9&acts=4000c0");
 
         Assert.StartsWith(
             "/sandbox?system=raft&servers=3&rule=early&seed=9&acts=4000c0&at=",
-            SandboxLink.GetUrl(SystemKind.Find("raft")!, view),
+            frame.SandboxUrl,
             StringComparison.Ordinal);
     }
 

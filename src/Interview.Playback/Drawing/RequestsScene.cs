@@ -22,6 +22,26 @@ internal sealed record RequestsScene(string Clients, RequestGate Gate, string Se
     public LoadScene.Phase? Cause { get; init; }
 
     public IReadOnlyList<RequestPhase> Phases { get; init; } = [];
+
+    /// <summary>Returns a scene that stays as this one is at some time, and says nothing about any other.</summary>
+    public RequestsScene FreezeAt(double time)
+    {
+        var phase = Phases.FirstOrDefault(phase => time <= phase.To) ?? Phases[^1];
+        var from = Phases.TakeWhile(other => other != phase).LastOrDefault()?.To ?? Begin;
+        var duration = phase.To - from;
+        var progress = duration > 0 ? (time - from) / duration : 1;
+        var frozen = new RequestPhase(End, Caption: "", Freeze(phase.Gate), Freeze(phase.Server), phase.Flows)
+        {
+            Branch = phase.Branch is null ? null : Freeze(phase.Branch),
+        };
+        return this with { Pace = Pace ?? duration / phase.Seconds, Phases = [frozen] };
+
+        PartState Freeze(PartState part)
+        {
+            var level = double.Lerp(part.Start, part.End, progress);
+            return part with { Start = level, End = level };
+        }
+    }
 }
 
 /// <summary>The part between the clients and the server.</summary>

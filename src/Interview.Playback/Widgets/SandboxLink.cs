@@ -1,5 +1,5 @@
+using Interview.Playback.Drawing;
 using Interview.Playback.Narrators.Elections;
-using Interview.Playback.Runs;
 using Interview.Simulation.Sandbox.Runs;
 using Interview.Simulation.Sandbox.Systems;
 using Interview.Simulation.Scenarios;
@@ -7,7 +7,7 @@ using Interview.Simulation.Scenarios;
 namespace Interview.Playback.Widgets;
 
 /// <summary>The link from a scenario to the same system in the sandbox.</summary>
-public static class SandboxLink
+internal static class SandboxLink
 {
     private const string TwoPhaseCommit = "commit";
 
@@ -15,16 +15,22 @@ public static class SandboxLink
     private static readonly string[] ServerSettings = ["n", "acceptors", "nodes"];
 
     /// <summary>Keeps the run if it's the sandbox's own, and otherwise the number of servers, if that fits.</summary>
-    public static string GetUrl(SystemKind system, ScenarioView view)
+    /// <returns>Null if the sandbox doesn't have the scenario's system.</returns>
+    public static string? FindUrl(WidgetDefinition widget, Settings settings, StageScene result)
     {
+        if (SystemKind.Find(widget.Story?.Sandbox) is not { } system)
+        {
+            return null;
+        }
+
         var url = $"/sandbox?system={system.Id}";
-        if (view.Narrator.DrawResult(view.Narrator.Narrate("")) is RaftScene { Plan: var plan } scene)
+        if (result is RaftScene { Plan: var plan } scene)
         {
             return FormattableString.Invariant(
                 $"{url}&servers={plan.Servers}&rule={plan.Rule}&seed={plan.Seed}&acts={plan.Acts}&at={scene.End:0}");
         }
 
-        var servers = CountServers(system, view.State.Settings, view.Scenario);
+        var servers = CountServers(system, settings, widget.Scenario);
         return servers is >= SandboxPlan.MinServers and <= SandboxPlan.MaxServers ? $"{url}&servers={servers}" : url;
     }
 

@@ -65,6 +65,9 @@ public sealed record WidgetFrame
     /// <summary>The name of each step that the player goes through. A step's name may be empty.</summary>
     public IReadOnlyList<string> Steps { get; init; } = [];
 
+    /// <summary>The URL of the same system in the sandbox, if it's there.</summary>
+    public string? SandboxUrl { get; init; }
+
     /// <summary>For each challenge, what's still missing: empty before it's set up, and null once solved.</summary>
     public required IReadOnlyList<string?> ChallengeHints { get; init; }
 
@@ -108,6 +111,7 @@ public sealed record WidgetFrame
             SuggestedSetting = result.SuggestedSetting,
             MainControls = result.MainControls,
             Steps = [.. played.Moments.Select(moment => Rename(moment.Name))],
+            SandboxUrl = SandboxLink.FindUrl(widget, settings, picture),
             ChallengeHints = [.. widget.Challenges.Select(goal => goal.FindHint(settings, getRun, result.Selection))],
         };
 
@@ -155,18 +159,21 @@ public sealed record WidgetFrame
         var narrator = Narrator.Create(widget.Story, settings, run, "", wording);
         var story = narrator.Narrate("");
         var picture = narrator.Draw(story);
-        if (picture is ClusterScene cluster)
-        {
-            picture = new ClusterScene(story with { Moments = story.Moments[..1] }) { Hues = cluster.Hues };
-        }
+        var time = picture is RingScene ? RingScene.ChangedAt - 0.5 : Math.Max(0, picture.Begin);
 
-        double? time = picture switch
+        // The page asks for a prediction, so the picture's data must not include what happens later.
+        StageScene? opening = picture switch
         {
-            ClusterScene or RequestsScene or QuorumScene => Math.Max(0, picture.Begin),
-            RingScene => RingScene.ChangedAt - 0.5, // Its keys are placed by then.
+            ClusterScene cluster => new ClusterScene(story with { Moments = story.Moments[..1] })
+            {
+                Hues = cluster.Hues,
+            },
+            RequestsScene requests => requests.FreezeAt(time),
+            QuorumScene quorum => quorum.CutAt(time),
+            RingScene ring => ring.OmitMoves(),
             _ => null,
         };
-        return time is null ? null : CreateStill(picture, "The setup, before it happens") with { Time = time.Value };
+        return opening is null ? null : CreateStill(opening, "The setup, before it happens") with { Time = time };
     }
 
     /// <summary>Creates a frame that's only a sentence and the end of a picture.</summary>

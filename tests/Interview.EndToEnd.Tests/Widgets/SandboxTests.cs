@@ -60,6 +60,48 @@ public sealed class SandboxTests(Chromium chromium, AppProcess app) : BrowserTes
     }
 
     [Fact]
+    public async Task A_paused_run_says_so_until_it_plays()
+    {
+        await Page.GotoAsync("/sandbox?system=raft&acts=4000c0&at=4500");
+        var notice = Page.GetByText("Paused. Press Play to continue.");
+        await Expect(notice).ToBeVisibleAsync();
+
+        await Button("Play").ClickAsync();
+
+        await Expect(notice).ToBeHiddenAsync();
+    }
+
+    [Fact]
+    public async Task The_link_from_a_scenario_has_a_crash_as_soon_as_the_picture_does()
+    {
+        await Page.GotoAsync("/scenarios/raft-election?view=cluster&servers=7");
+        await Page.UntilReady();
+
+        // The rest of the page never arrives.
+        await Page.RouteAsync("**/scenarios/raft-election?*", _ => { });
+        await Button("Crash S7").ClickAsync();
+        await Expect(Button("Restart S7")).ToBeVisibleAsync();
+
+        var link = await Page.Locator(".take-control a").GetAttributeAsync("href");
+        Assert.Contains("c6", link, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_scenarios_address_and_details_follow_its_settings_after_the_connection_was_lost()
+    {
+        await Page.GotoAsync("/scenarios/quorum?n=3&w=2&r=2");
+        await Expect(Page.Locator("scenario-widget[data-swept]")).ToBeVisibleAsync();
+        Visitor.ExpectLostServer();
+        await Visitor.Context.SetOfflineAsync(true);
+
+        await Page.Locator("[data-name=n] [type=range]").PressAsync("ArrowRight");
+        await Page.WaitForURLAsync(url => url.Contains("n=4", StringComparison.Ordinal));
+        await Visitor.Context.SetOfflineAsync(false);
+
+        await Expect(Page.Locator("#embed-link a[href*='n%3D4']")).ToBeVisibleAsync();
+    }
+
+    [Fact]
     public async Task On_a_desktop_the_rules_are_beside_the_stage()
     {
         await Page.GotoAsync("/sandbox");

@@ -210,6 +210,7 @@ class SandboxStage extends HTMLElement {
     const fresh = run.moment(isStepping ? run.now - (run.now % stepMs) : run.now);
     const [size, moment] = [this.#sizes.get(this.picture), this.moment = fresh ?? this.moment];
     this.#find(".sb-stage").setAttribute("aria-busy", !fresh && !run.failure);
+    this.#find(".sb-paused").hidden = this.#plays || run.isOver || Boolean(run.failure);
     if (fresh || run.failure) this.#speak();
     if (!moment || !size?.[0]) return;
     this.layout = layOut(moment, ...size);

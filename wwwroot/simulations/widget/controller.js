@@ -3,12 +3,28 @@
 // colors the tracks and means that dragging doesn't wait for the network.
 import { applyChange, FrameStore, WidgetPicture } from "./frames.js";
 import {
-  assignChanged, Control, find, findAll, showChallenges, showMainControls, showResult, showSavedChallenges,
+  assignChanged, Control, details, find, findAll, showChallenges, showMainControls, showResult, showSavedChallenges,
 } from "./view.js";
 
 /** @typedef {import("./frames.js").Frame} Frame */
 
 const clearView = "&selected=&seed=";
+
+// Browsers limit how often the URL may change.
+const settleMs = 150;
+
+let pageUpdate = new AbortController();
+/** @type {{ Blazor?: EventTarget }} */ (window).Blazor
+  ?.addEventListener("enhancednavigationstart", () => pageUpdate.abort());
+
+// Browsers can cache a failed import, so each retry has a new URL fragment.
+let retryFragment = "";
+
+/** @returns {Promise<typeof import("./page.js") | null>} */
+const importPage = () => import(`./page.js${retryFragment}`).catch(() => {
+  retryFragment = `#${Date.now()}`;
+  return null;
+});
 
 export class WidgetController {
   #root;
@@ -25,6 +41,8 @@ export class WidgetController {
   #isHeld = false;
   /** Whether the rest of the page waits for the slider's release. Updating it would stall the drag. */
   #isPageStale = false;
+  /** Whether the details below the widget couldn't be loaded for its settings. */
+  #lacksDetails = false;
   #lastRequested = 0;
   #lastShown = 0;
   #isSweeping = false;
@@ -83,7 +101,7 @@ export class WidgetController {
         this.#handleClick(event);
       }
     }, options);
-    addEventListener("online", () => this.#judgeChallenges(), options); // Saves what was solved offline.
+    addEventListener("online", () => this.#catchUp(), options);
     addEventListener("scroll", () => this.#loadPainter(), { ...options, once: true });
 
     const visibility = new IntersectionObserver((entries) => {
@@ -208,7 +226,15 @@ export class WidgetController {
 
     if (this.#isPageStale) {
       this.#isPageStale = false;
-      this.#updatePage((page) => page.update(this.#root, this.#frame.query, false, this.#signal));
+      this.#updatePage(false);
+    }
+  }
+
+  /** Saves what was solved offline, and loads the details that are missing. */
+  #catchUp() {
+    this.#judgeChallenges();
+    if (this.#lacksDetails) {
+      this.#updatePage(false);
     }
   }
 
@@ -217,14 +243,43 @@ export class WidgetController {
     if (!this.#isHeld && this.#lastShown === this.#lastRequested) {
       showChallenges(this.#root, this.#frame);
       this.#root.dispatchEvent(new CustomEvent("settled", { bubbles: true, detail: this.#frame }));
-      this.#updatePage((page) => page.saveChallenges(this.#root));
+      if (this.#ownsPage) {
+        importPage().then((page) => page?.saveChallenges(this.#root));
+      }
     }
   }
 
-  /** @param {(page: typeof import("./page.js")) => void} update */
-  #updatePage(update) {
-    if (this.#root.matches("scenario-page .desk")) {
-      import("./page.js").then(update, () => {}); // Offline, the widget works on without the rest of the page.
+  get #ownsPage() { return this.#root.matches("scenario-page .desk"); }
+
+  /**
+   * Updates the URL, which needs no connection, and then the details below the widget.
+   * @param {boolean} hasLeftPlayback Adds a history entry, so that Back returns to the user's run.
+   */
+  #updatePage(hasLeftPlayback) {
+    if (!this.#ownsPage) {
+      return;
+    }
+
+    const url = `${this.#root.dataset.url}?${this.#frame.query}`;
+    if (hasLeftPlayback) {
+      history.pushState(history.state, "", url);
+    }
+
+    pageUpdate.abort();
+    pageUpdate = new AbortController();
+    const { signal } = pageUpdate;
+    setTimeout(() => signal.aborted || this.#signal.aborted || this.#refreshPage(url, signal), settleMs);
+  }
+
+  /** @param {string} url @param {AbortSignal} signal */
+  async #refreshPage(url, signal) {
+    history.replaceState(history.state, "", url);
+    const isLoaded = await (await importPage())?.refresh(url, signal);
+    if (!signal.aborted) {
+      this.#lacksDetails = !isLoaded;
+      for (const part of findAll(document.body, details)) {
+        part.hidden = !isLoaded; // They'd describe other settings.
+      }
     }
   }
 
@@ -255,7 +310,7 @@ export class WidgetController {
     this.#picture.draw();
     this.#isPageStale = this.#isHeld && !playback;
     if (!this.#isPageStale) {
-      this.#updatePage((page) => page.update(this.#root, frame.query, !!playback, this.#signal));
+      this.#updatePage(!!playback);
     }
   }
 

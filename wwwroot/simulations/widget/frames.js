@@ -20,6 +20,7 @@
  * @property {string[]} [mainControls]
  * @property {boolean} hasAdvice
  * @property {string[]} steps
+ * @property {string} [sandboxUrl]
  * @property {(string | null)[]} challengeHints
  */
 

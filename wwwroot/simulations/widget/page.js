@@ -1,38 +1,12 @@
 // @ts-check
-// Keeps the rest of a scenario's page in step with its widget: the URL, the details below, and the user's progress.
-import { fetchPage, patch } from "../../shared/page-updates.js";
-import { find, findAll } from "./view.js";
+// Keeps the rest of a scenario's page in step with its widget: the details below, and the user's progress.
+import { details, find, findAll } from "./view.js";
 
-// Browsers limit how often the URL may change.
-const settleMs = 150;
+/** @typedef {{ importPageUpdates: () => Promise<typeof import("../../shared/page-updates.js") | null> }} App */
 
-let pending = new AbortController();
+const importPageUpdates = () => /** @type {App} */ (/** @type {unknown} */ (window)).importPageUpdates();
+
 let saving = Promise.resolve();
-
-/** @type {{ Blazor?: EventTarget }} */ (window).Blazor
-  ?.addEventListener("enhancednavigationstart", () => pending.abort());
-
-/**
- * @param {HTMLElement} widget
- * @param {string} query
- * @param {boolean} hasLeftPlayback Adds a history entry, so that Back returns to the user's run.
- * @param {AbortSignal} lifetime
- */
-export function update(widget, query, hasLeftPlayback, lifetime) {
-  if (lifetime.aborted) {
-    return;
-  }
-
-  const url = `${widget.dataset.url}?${query}`;
-  if (hasLeftPlayback) {
-    history.pushState(history.state, "", url);
-  }
-
-  pending.abort();
-  pending = new AbortController();
-  const { signal } = pending;
-  setTimeout(() => signal.aborted || lifetime.aborted || refresh(url, signal), settleMs);
-}
 
 /** @param {HTMLElement} widget */
 export function saveChallenges(widget) {
@@ -47,20 +21,18 @@ export function saveChallenges(widget) {
 /**
  * @param {string} url
  * @param {AbortSignal} signal
+ * @returns {Promise<boolean>} Whether the details now match the URL.
  */
-async function refresh(url, signal) {
-  history.replaceState(history.state, "", url);
-  const response = await fetchPage(url, { signal });
-  if (signal.aborted) {
-    return;
-  }
-
-  for (const part of findAll(document.body, "#notices, #take-control, #numbers, #events, #embed-link")) {
-    part.hidden = !response?.ok; // They'd describe other settings.
-    if (response?.page) {
-      patch(part, response.page);
+export async function refresh(url, signal) {
+  const updates = await importPageUpdates();
+  const response = await updates?.fetchPage(url, { signal });
+  if (response?.page && !signal.aborted) {
+    for (const part of findAll(document.body, `${details}, #take-control`)) {
+      updates?.patch(part, response.page);
     }
   }
+
+  return response?.ok ?? false;
 }
 
 /**
@@ -76,7 +48,8 @@ async function save(challenges, settings) {
 
   const body = new FormData(form);
   body.set("settings", settings);
-  const response = await fetchPage(form.action, { method: "POST", body, redirect: "manual", keepalive: true });
+  const response = await fetch(form.action, { method: "POST", body, redirect: "manual", keepalive: true })
+    .catch(() => null);
   const isSaved = response?.type === "opaqueredirect";
   for (const challenge of challenges) {
     challenge.toggleAttribute("data-saved", isSaved);

@@ -6,6 +6,9 @@
  * @typedef {{ outcome: string, first: number, last: number }} Zone Adjacent slider stops with the same outcome.
  */
 
+/** The parts of a scenario's page that describe its widget's settings, and that the server renders. */
+export const details = "#notices, #numbers, #events, #embed-link";
+
 const plainNumber = new Intl.NumberFormat("en-US", { maximumFractionDigits: 6 });
 const compactNumber = new Intl.NumberFormat("en-US", { notation: "compact", maximumFractionDigits: 6 });
 
@@ -114,6 +117,7 @@ export function showResult(root, frame) {
     link.setAttribute("href", `${url}${url.includes("?") ? "&" : "?"}${frame.query}${link.dataset.suffix}`);
   }
 
+  root.querySelector("[data-sandbox]")?.setAttribute("href", frame.sandboxUrl ?? "");
   for (const preset of findAll(root, "[data-preset]")) {
     preset.ariaCurrent = `${frame.query}&`.startsWith(`${preset.dataset.preset}&`) ? "true" : null;
   }

@@ -11,6 +11,26 @@ internal sealed record QuorumScene(
 {
     public override string Kind => "quorum";
 
+    /// <summary>Returns the scene up to some time before either operation ends.</summary>
+    public QuorumScene CutAt(double time)
+    {
+        return this with
+        {
+            Writer = Writer with { Result = null },
+            Reader = Reader with { Result = null },
+            Replicas = [.. Replicas.Select(Cut)],
+            StandIns = [.. StandIns.Select(Cut)],
+            End = time,
+        };
+
+        Replica Cut(Replica replica) => new(
+            replica.Name,
+            replica.WrittenAt <= time ? replica.WrittenAt : null,
+            replica.ReadAt <= time ? replica.ReadAt : null,
+            [.. replica.Outages.Where(at => at <= time)],
+            Change: null);
+    }
+
     /// <summary>The writer or the reader.</summary>
     /// <param name="Quorum">How many replies it needs.</param>
     /// <param name="Result">How its operation ends, or null if it doesn't.</param>

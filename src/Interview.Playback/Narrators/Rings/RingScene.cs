@@ -39,6 +39,18 @@ internal sealed record RingScene(
     /// <summary>The button that adds a server, if there's no change yet.</summary>
     public NewServer? Addition { get; init; }
 
+    /// <summary>Returns the scene with each key and each share as it is before the change.</summary>
+    public RingScene OmitMoves() => this with
+    {
+        Servers =
+        [
+            .. Servers.Select(server => new Server(
+                server.Name, server.Before, server.Before, server.Before, Needless: 0, IsOverloaded: false, null)),
+        ],
+        Keys = [.. Keys.Select(key => key with { After = key.Before })],
+        Bands = Bands is null ? null : [Bands[0], Bands[0]],
+    };
+
     /// <summary>A server and its shares of all keys.</summary>
     /// <param name="Kept">The share that it has both before and after.</param>
     /// <param name="Needless">The share that it gets from another server, although both stay.</param>
