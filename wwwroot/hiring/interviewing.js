@@ -23,6 +23,8 @@ const missingScreen = {
 
 const pollMs = 1500;
 const timeoutMs = 8000;
+/** The storage key of the last interview in which this browser showed a question. */
+const presentedKey = "presented interview";
 
 class PollingElement extends HTMLElement {
   #timer = 0;
@@ -59,6 +61,7 @@ class CandidateScreen extends PollingElement {
   connectedCallback() {
     super.connectedCallback();
     this.#connectBoard();
+    this.querySelector(".interview-run")?.scrollIntoView({ block: "nearest" });
   }
 
   /** @param {Screen | null} screen */
@@ -90,8 +93,8 @@ class CandidateScreen extends PollingElement {
 class LiveInterview extends PollingElement {
   #screen = missingScreen;
   #hasFailed = false;
-  /** The candidate follows whoever showed them a question, but not a colleague who only reads along. */
-  #isPresenting = false;
+  /** A move starts from what the previous one showed, so it waits for that. */
+  #moving = Promise.resolve();
   #startedAt = 0;
   #clock = 0;
   #steps = new InterviewSteps(this, () => this.#followStep());
@@ -110,6 +113,9 @@ class LiveInterview extends PollingElement {
     super.disconnectedCallback();
     clearInterval(this.#clock);
   }
+
+  /** The candidate follows whoever showed them a question, but not a colleague who only reads along. */
+  get #isPresenting() { return localStorage.getItem(presentedKey) === this.getAttribute("href"); }
 
   getUrl() { return `${super.getUrl()}?board=${this.#screen.boardNumber}`; }
 
@@ -133,8 +139,14 @@ class LiveInterview extends PollingElement {
     }
     this.#followStep();
     updateLink(screen.link);
-    this.querySelectorAll("[name=show][aria-pressed]").forEach((button) =>
-      button.setAttribute("aria-pressed", `${button.getAttribute("value") === screen.shown}`));
+    for (const button of this.querySelectorAll("[name=show][data-hide]")) {
+      const isShowing = shows(screen, button.getAttribute("value") ?? "");
+      const label = button.getAttribute(isShowing ? "data-hide" : "data-show");
+      button.toggleAttribute("data-showing", isShowing);
+      if (button.textContent !== label) {
+        button.textContent = label;
+      }
+    }
   };
 
   /**
@@ -151,21 +163,30 @@ class LiveInterview extends PollingElement {
     if (board && place && isVisible && board.parentElement !== place) {
       place.append(board);
     }
-    view?.querySelector(".live-run")?.toggleAttribute("hidden", shown !== `${this.#steps.current - 1} widget`);
+    view?.querySelectorAll(".live-run").forEach((run) =>
+      run.toggleAttribute("hidden", run.getAttribute("data-shown") !== shown));
   }
 
   /** Runs after Start, Next, or Back has changed the step. @param {Event} event */
   #goOn({ target }) {
-    if (!(target instanceof HTMLElement) || !target.dataset.go || this.#screen === missingScreen) {
-      return;
-    }
-
     const index = this.#steps.current - 1;
     const isQuestion = index >= 0 && this.#steps.current < this.#steps.last;
-    if (index === 0 && !this.#startedAt && !this.#screen.isOver) {
-      this.#send(""); // starts the clock
-    } else if (isQuestion && this.#isPresenting && parseInt(this.#screen.shown) === index - Number(target.dataset.go)) {
-      this.#send(`${index}`);
+    if (isQuestion && target instanceof HTMLElement && target.dataset.go) {
+      const from = index - Number(target.dataset.go);
+      this.#moving = this.#moving.then(() => this.#move(from, index));
+    }
+  }
+
+  /** @param {number} from The index of the question that the interviewer has left. @param {number} to */
+  async #move(from, to) {
+    if (this.#screen === missingScreen) {
+      await this.poll(); // The page may have only just loaded.
+    }
+
+    if (to === 0 && !this.#startedAt && !this.#screen.isOver) {
+      await this.#send(""); // starts the clock
+    } else if (this.#isPresenting && parseInt(this.#screen.shown) === from) {
+      await this.#send(`${to}`);
     }
   }
 
@@ -183,22 +204,28 @@ class LiveInterview extends PollingElement {
     if (button === "board" && this.#screen.showsBoard) {
       return "no board";
     }
-    return button === this.#screen.shown ? "" : button;
+    if (!shows(this.#screen, button)) {
+      return button;
+    }
+    return button.includes("widget") ? `${parseInt(button)}` : "";
   }
 
   /** @param {SubmitEvent} event */
-  async #show(event) {
+  #show(event) {
     if (/** @type {HTMLFormElement} */ (event.target).id !== "screen") {
       return;
     }
 
     event.preventDefault();
     const button = event.submitter?.getAttribute("value") ?? "";
-    this.#isPresenting ||= !Number.isNaN(parseInt(button));
+    if (!Number.isNaN(parseInt(button))) {
+      localStorage.setItem(presentedKey, this.getAttribute("href") ?? "");
+    }
     if (button === "end") {
       this.#steps.go(this.#steps.last);
     }
-    await this.#send(this.#getCommand(button));
+    const command = this.#getCommand(button);
+    this.#moving = this.#moving.then(() => this.#send(command));
   }
 
   /** @param {string} command */
@@ -206,7 +233,8 @@ class LiveInterview extends PollingElement {
     const form = /** @type {HTMLFormElement} */ (this.querySelector("#screen"));
     const body = new FormData(form);
     body.set("show", command);
-    const response = await fetch(form.action, { method: "POST", body }).catch(() => null);
+    const response = await fetch(form.action, { method: "POST", body, signal: AbortSignal.timeout(timeoutMs) })
+      .catch(() => null);
     this.#hasFailed = response?.status !== 204;
     await this.poll();
   }
@@ -220,13 +248,19 @@ function updateLink(path) {
   }
 }
 
+/** A question stays on the screen while its run does. @param {Screen} screen @param {string} button Its value. */
+function shows(screen, button) {
+  return button === screen.shown || button === screen.shown.split(" ")[0];
+}
+
 /** @param {Screen} screen */
 function describe(screen) {
   if (screen.isOver) {
     return "Ended. Show something to resume.";
   }
   if (screen.shown) {
-    return `Showing question ${parseInt(screen.shown) + 1}`;
+    const question = `question ${parseInt(screen.shown) + 1}`;
+    return screen.shown.endsWith("play") ? `Playing the run of ${question}` : `Showing ${question}`;
   }
   return screen.showsBoard ? "Showing the whiteboard" : "Showing nothing";
 }

@@ -33,6 +33,9 @@ internal sealed class LiveInterviewRow
 
     public bool ShowsWidget { get; init; }
 
+    /// <summary>Whether the shown run is played. Until then, the candidate gets only its setup.</summary>
+    public bool PlaysRun { get; init; }
+
     public bool ShowsBoard { get; init; }
 
     /// <summary>The member who set it up. Null until an upgrade step has given the interview a panel.</summary>

@@ -196,6 +196,7 @@ internal static class TeamTables
             interviews.HasIndex(interview => interview.Key).IsUnique();
             interviews.HasIndex(interview => interview.SetId);
             interviews.Property(interview => interview.Decision).HasConversion<string>().HasDefaultValue(Decision.Open);
+            interviews.Property(interview => interview.PlaysRun).HasDefaultValue(false);
             interviews.Property(interview => interview.SentDecision).HasConversion<string>();
             interviews.Property(interview => interview.DismissedDecision).HasConversion<string>();
             interviews.Property(interview => interview.DecisionEmailState).HasConversion<string>();

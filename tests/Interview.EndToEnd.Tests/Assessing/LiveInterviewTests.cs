@@ -22,7 +22,7 @@ public sealed class LiveInterviewTests(Chromium chromium, AppProcess app)
         await Press("Start");
         await Press("Show the candidate");
         await Expect(candidate.Page.Locator(".prompt")).ToBeVisibleAsync();
-        await Expect(candidate.Page.Locator(".compact-widget")).ToHaveCountAsync(0);
+        await Expect(candidate.Page.Locator(".interview-run")).ToHaveCountAsync(0);
 
         Visitor.ExpectLostServer();
         candidate.ExpectLostServer();
@@ -34,8 +34,8 @@ public sealed class LiveInterviewTests(Chromium chromium, AppProcess app)
         await Page.ReloadAsync();
 
         await Expect(Page.Locator("#shown")).ToHaveTextAsync("Showing question 1");
-        await Press("Show its run");
-        await Expect(candidate.Page.Locator(".compact-widget")).ToBeVisibleAsync();
+        await Press("Play the run");
+        await Expect(candidate.Page.Locator(".interview-run")).ToBeVisibleAsync();
         await Press("Next");
         await Press("Discard draft"); // Playwright declines the confirmation
         await Page.GetByLabel("Strong yes").CheckAsync();
@@ -43,6 +43,39 @@ public sealed class LiveInterviewTests(Chromium chromium, AppProcess app)
         await Expect(Page.Locator(".scorecards")).ToContainTextAsync("Drew the overlap");
         await Expect(Page.Locator(".scorecards")).ToContainTextAsync("0.5 of 1");
         await Expect(candidate.Page.Locator(".prompt")).ToHaveCountAsync(0);
+    }
+
+    [Fact]
+    public async Task After_a_reload_Next_still_moves_the_candidates_screen()
+    {
+        await StartInterview("replication/quorum-two-down", "replication/two-leaders-one-field");
+        await Press("Start");
+        await Press("Show the candidate");
+        await Expect(Page.Locator("#shown")).ToHaveTextAsync("Showing question 1");
+
+        await Page.ReloadAsync();
+        await Expect(Page.Locator("#shown")).ToHaveTextAsync("Showing question 1");
+        await Press("Next");
+        await Press("Next");
+
+        await Expect(Page.Locator("#shown")).ToHaveTextAsync("Showing question 3");
+    }
+
+    [Fact]
+    public async Task A_button_that_showed_something_says_that_it_hides_it()
+    {
+        await StartInterview();
+        await Press("Start");
+        await Press("Show the candidate");
+        await Expect(Page.Locator(".live-show button").First).ToHaveTextAsync("Hide the question");
+
+        await Press("Play the run");
+        await Expect(Page.Locator("#shown")).ToHaveTextAsync("Playing the run of question 1");
+        await Press("Hide the run");
+        await Expect(Page.Locator("#shown")).ToHaveTextAsync("Showing question 1");
+        await Press("Hide the question");
+
+        await Expect(Page.Locator("#shown")).ToHaveTextAsync("Showing nothing");
     }
 
     [Fact]
@@ -126,10 +159,11 @@ public sealed class LiveInterviewTests(Chromium chromium, AppProcess app)
         .AddInterviewData(new(DatabaseProvider.Sqlite, $"Data Source={App.Database.File}"))
         .BuildServiceProvider();
 
-    private async Task StartInterview()
+    private async Task StartInterview(params string[] laterQuestions)
     {
         await using var services = CreateServices();
-        var team = await HiringTeam.Create(services, TeamSetup.Terms, "replication/quorum-overlap");
+        var team = await HiringTeam.Create(
+            services, TeamSetup.Terms, ["replication/quorum-overlap", .. laterQuestions]);
         await new AccountPages(Page, App) { Email = team.Email }.SignIn(HiringTeam.Password);
         await Expect(Page.GetByRole(AriaRole.Link, new() { Name = "Account", Exact = true })).ToBeVisibleAsync();
         await Page.GotoAsync($"{team.Address}/sets/{team.Set}/interviews");

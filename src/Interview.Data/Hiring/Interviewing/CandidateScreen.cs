@@ -12,8 +12,11 @@ public sealed record CandidateScreen(
     /// <summary>Whether the interview is over.</summary>
     public LiveInterviewStatus Status { get; init; }
 
-    /// <summary>The question's run, with any setting that the interview changes.</summary>
-    public string? Scenario { get; init; }
+    /// <summary>The question's run. Only the candidate gets it, and only while it's shown.</summary>
+    public InterviewRun? Run { get; init; }
+
+    /// <summary>Whether the shown run is played. Until then, the candidate gets only its setup.</summary>
+    public bool PlaysRun { get; init; }
 
     /// <summary>Whether the candidate can draw.</summary>
     public bool ShowsBoard { get; init; }
@@ -26,7 +29,8 @@ public sealed record CandidateScreen(
 }
 
 /// <summary>An interviewer's change to the candidate's screen.</summary>
-public sealed record ScreenChange(int? Index, bool ShowsWidget = false, bool RestartsClock = false);
+public sealed record ScreenChange(
+    int? Index, bool ShowsWidget = false, bool RestartsClock = false, bool PlaysRun = false);
 
 /// <summary>What a candidate is told about their live interview.</summary>
 /// <param name="Interviewers">The email addresses of the panel.</param>

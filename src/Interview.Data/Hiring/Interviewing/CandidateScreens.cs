@@ -13,6 +13,7 @@ public sealed class CandidateScreens(
     ITransactionRunner transactions,
     IDbContextFactory<InterviewDb> contexts,
     QuestionSnapshots snapshots,
+    TestAnswers answers,
     TimeProvider time)
 {
     /// <summary>How long after the end the candidate's last strokes may still arrive.</summary>
@@ -29,7 +30,8 @@ public sealed class CandidateScreens(
                     .SetProperty(row => row.StartedAt, row => change.RestartsClock ? context.Now : row.StartedAt)
                     .SetProperty(row => row.ShownAt, context.Now)
                     .SetProperty(row => row.ShownIndex, change.Index)
-                    .SetProperty(row => row.ShowsWidget, change.ShowsWidget));
+                    .SetProperty(row => row.ShowsWidget, change.ShowsWidget)
+                    .SetProperty(row => row.PlaysRun, change.PlaysRun));
                 return TeamOutcome.Succeeded;
             }), cancel);
 
@@ -83,6 +85,13 @@ public sealed class CandidateScreens(
         }
 
         var screen = await Load(db, interview, cancel);
+        if (screen is { ShowsWidget: true, Index: { } index, Question: { } question })
+        {
+            var item = LiveInterviewItem.Deserialize(interview.Items)[index];
+            var response = await answers.FindResponse(db, interview, item, time.GetNow(), cancel);
+            screen = screen with { Run = InterviewRun.Find(item, question, response) };
+        }
+
         if (!screen.ShowsBoard)
         {
             return screen;
@@ -195,8 +204,8 @@ public sealed class CandidateScreens(
         {
             Index = interview.ShownIndex,
             Question = question.Draw(item.Seed),
-            Scenario = item.RunChange?.Link ?? question.Draw(item.Seed).Scenario,
             ShowsWidget = interview.ShowsWidget,
+            PlaysRun = interview.ShowsWidget && interview.PlaysRun,
         };
     }
 }

@@ -23,6 +23,7 @@ public sealed record LiveInterviewItem(
     public int? TestIndex { get; init; }
 
     /// <summary>The change to the question's run that the interviewer asks about, if any.</summary>
+    /// <remarks>It starts from the question's settings. <see cref="InterviewRun"/> adapts it to the answer.</remarks>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public RunChange? RunChange { get; init; }
 
@@ -39,6 +40,10 @@ public sealed record LiveInterviewKit(
 
     /// <summary>The indexes of the set's questions that the candidate has had in a test or another interview.</summary>
     public ImmutableHashSet<int> Seen { get; init; } = [];
+
+    /// <summary>Returns the run of a question, or null if it has none.</summary>
+    public InterviewRun? FindRun(int index) => InterviewRun.Find(
+        Questions[index].Item, Questions[index].Question, Answers.GetValueOrDefault(index)?.Item.Response);
 }
 
 /// <summary>An answer that an interview talks through.</summary>

@@ -9,19 +9,20 @@ namespace Interview.Data.Hiring.Interviewing;
 /// <summary>One changed setting that gives a question's run another result.</summary>
 /// <param name="Link">The scenario with the changed setting.</param>
 /// <param name="Setting">The name of that setting.</param>
-/// <param name="From">Its value in the question.</param>
+/// <param name="From">Its value before the change.</param>
 /// <param name="Question">What to predict.</param>
-/// <param name="Before">The result with the question's own settings.</param>
-/// <param name="After">The result with the changed one.</param>
+/// <param name="Before">The result before the change.</param>
+/// <param name="After">The result after it.</param>
 public sealed record RunChange(string Link, string Setting, string From, string Question, string Before, string After)
 {
     // Someone is waiting for the interview to open.
     private const int MaxRuns = 12;
 
-    /// <summary>Returns null if the question has no scenario, or if no small change makes a difference.</summary>
-    internal static RunChange? Find(Question question)
+    /// <summary>Returns null if there's no scenario, or if no small change makes a difference.</summary>
+    /// <param name="link">The scenario with the settings to start from.</param>
+    internal static RunChange? Find(Question question, string? link)
     {
-        if (question.Scenario is not { } link || !ScenarioLink.FindProblems(link).IsEmpty)
+        if (link is null || !ScenarioLink.FindProblems(link).IsEmpty)
         {
             return null;
         }

@@ -21,7 +21,7 @@ public sealed class TestAnswers(GradedAttempts attempts, WrittenAnswers written)
             return [];
         }
 
-        var picked = TestAnswerPicker.Pick((await Load(context, record, cancel))?.Items ?? []);
+        var picked = TestAnswerPicker.Pick((await Load(context.Db, record, context.Now, cancel))?.Items ?? []);
         var asked = await context.Db.SessionItems.Where(row => row.SessionId == record.SessionId)
             .ToDictionaryAsync(row => row.Index, cancel);
         var items = picked.ConvertAll(answer =>
@@ -38,7 +38,7 @@ public sealed class TestAnswers(GradedAttempts attempts, WrittenAnswers written)
         // One question with a run is asked by changing it, so that an interview has each way of asking.
         var run = picked.Index().Reverse()
             .Where(entry => items[entry.Index].Seed == entry.Item.Question.Seed)
-            .Select(entry => (entry.Index, Change: RunChange.Find(entry.Item.Question)))
+            .Select(entry => (entry.Index, Change: RunChange.Find(entry.Item.Question, entry.Item.Question.Scenario)))
             .FirstOrDefault(entry => entry.Change is not null);
         if (run.Change is not null)
         {
@@ -67,7 +67,7 @@ public sealed class TestAnswers(GradedAttempts attempts, WrittenAnswers written)
         }
 
         var record = rows.Single(row => row.Id == interview.CandidateId);
-        if (await Load(context, record, cancel) is not { } attempt)
+        if (await Load(context.Db, record, context.Now, cancel) is not { } attempt)
         {
             return kit;
         }
@@ -77,6 +77,24 @@ public sealed class TestAnswers(GradedAttempts attempts, WrittenAnswers written)
             join answer in attempt.Items on entry.Item.TestIndex equals answer.Index
             select KeyValuePair.Create(entry.Index, ToAnswer(answer, blind.Contains(record.Id)));
         return kit with { Answers = answers.ToImmutableDictionary() };
+    }
+
+    /// <summary>Returns the candidate's answer to an interview's question in their test, or null.</summary>
+    internal async Task<string?> FindResponse(
+        InterviewDb db,
+        LiveInterviewRow interview,
+        LiveInterviewItem item,
+        DateTimeOffset now,
+        CancellationToken cancel)
+    {
+        if (item.TestIndex is null)
+        {
+            return null;
+        }
+
+        var record = await db.Candidates.SingleAsync(row => row.Id == interview.CandidateId, cancel);
+        var attempt = await Load(db, record, now, cancel);
+        return attempt?.Items.FirstOrDefault(answer => answer.Index == item.TestIndex)?.Response;
     }
 
     private static TestAnswer ToAnswer(AttemptItem item, bool isBlind)
@@ -91,14 +109,15 @@ public sealed class TestAnswers(GradedAttempts attempts, WrittenAnswers written)
         return new TestAnswer(item, missed.Select(point => (int?)point).FirstOrDefault());
     }
 
-    private async Task<GradedAttempt?> Load(TeamContext context, CandidateRow record, CancellationToken cancel)
+    private async Task<GradedAttempt?> Load(
+        InterviewDb db, CandidateRow record, DateTimeOffset now, CancellationToken cancel)
     {
         if (record.SessionId is not { } session)
         {
             return null;
         }
 
-        var test = await context.Db.Assessments.SingleAsync(row => row.Id == record.AssessmentId, cancel);
-        return (await attempts.Load(context.Db, test, session, context.Now, cancel)).SingleOrDefault();
+        var test = await db.Assessments.SingleAsync(row => row.Id == record.AssessmentId, cancel);
+        return (await attempts.Load(db, test, session, now, cancel)).SingleOrDefault();
     }
 }

@@ -17,7 +17,7 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
     // If you encounter a merge conflict in the line below, it means you need to
     // discard one of the migration branches and recreate its migrations on top of
     // the other branch. See https://aka.ms/efcore-docs-migrations-conflicts for more info.
-    public override string LastMigrationId => "20270109210059_Format10";
+    public override string LastMigrationId => "20270109215039_Format10";
 
     protected override void BuildModel(ModelBuilder modelBuilder)
     {
@@ -1367,6 +1367,12 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                     .IsRequired()
                     .HasColumnType("text")
                     .HasColumnName("key");
+
+                b.Property<bool>("PlaysRun")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("boolean")
+                    .HasDefaultValue(false)
+                    .HasColumnName("plays_run");
 
                 b.Property<string>("SentDecision")
                     .HasColumnType("text")

@@ -16,7 +16,7 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
     // If you encounter a merge conflict in the line below, it means you need to
     // discard one of the migration branches and recreate its migrations on top of
     // the other branch. See https://aka.ms/efcore-docs-migrations-conflicts for more info.
-    public override string LastMigrationId => "20270109210050_Format10";
+    public override string LastMigrationId => "20270109215027_Format10";
 
     protected override void BuildModel(ModelBuilder modelBuilder)
     {
@@ -1362,6 +1362,12 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .IsRequired()
                     .HasColumnType("TEXT")
                     .HasColumnName("key");
+
+                b.Property<bool>("PlaysRun")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("INTEGER")
+                    .HasDefaultValue(false)
+                    .HasColumnName("plays_run");
 
                 b.Property<string>("SentDecision")
                     .HasColumnType("TEXT")

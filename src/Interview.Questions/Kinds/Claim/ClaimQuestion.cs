@@ -99,6 +99,10 @@ public sealed record ClaimQuestion : DrillQuestion
     }
 
     /// <inheritdoc/>
+    public override string? FindChosenScenario(string submitted) =>
+        RunResponse.FindChosenScenario(Refutation, submitted);
+
+    /// <inheritdoc/>
     public bool Equals(ClaimQuestion? other) => base.Equals(other);
 
     /// <inheritdoc/>

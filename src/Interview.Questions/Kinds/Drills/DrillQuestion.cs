@@ -35,6 +35,9 @@ public abstract record DrillQuestion : Question
     /// <inheritdoc/>
     public override int GetHashCode() => base.GetHashCode();
 
+    /// <summary>Returns the scenario's link with the settings that an answer chose, or null if it chose none.</summary>
+    public virtual string? FindChosenScenario(string submitted) => null;
+
     /// <summary>Verifies the drill in the simulator, mainly that it has a solution.</summary>
     internal abstract DrillProof Prove();
 

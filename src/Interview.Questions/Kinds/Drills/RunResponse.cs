@@ -34,6 +34,17 @@ internal static class RunResponse
             RunLink.Write(run with { Parameters = settings.Query, Seed = Seed }), Problem: null);
     }
 
+    /// <summary>Returns the scenario's link with a run's settings, or null if they aren't a drill's answer.</summary>
+    public static string? FindChosenScenario(BreakDrill drill, string submitted)
+    {
+        if (drill is not SettingsDrill || Read(drill, submitted).Response is not { } response)
+        {
+            return null;
+        }
+
+        return $"{drill.Scenario.Id}?{Run(response).Parameters}";
+    }
+
     /// <summary>The run of a canonical response; the rules may have changed since it was given.</summary>
     /// <exception cref="ArgumentException">It is not canonical.</exception>
     public static RunId Run(string response)

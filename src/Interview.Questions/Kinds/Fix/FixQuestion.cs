@@ -102,6 +102,10 @@ public sealed record FixQuestion : DrillQuestion
         $"{Drill.Scenario.Id}?{Drill.Judge(GetPicked(response)).Settings.Query}";
 
     /// <inheritdoc/>
+    public override string? FindChosenScenario(string submitted) =>
+        Read(submitted).Response is { } response ? ScenarioAfter(response) : null;
+
+    /// <inheritdoc/>
     public override RichText Describe(string response) => JoinAlternatives([GetPicked(response)]);
 
     /// <inheritdoc/>

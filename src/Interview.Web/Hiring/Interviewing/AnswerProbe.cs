@@ -1,6 +1,6 @@
+using Interview.Data.Hiring.Assessing;
 using Interview.Data.Hiring.Interviewing;
 using Interview.Questions;
-using Interview.Questions.Checking;
 using Interview.Questions.Kinds;
 using Interview.Questions.Kinds.Code;
 using Interview.Questions.Kinds.Numeric;
@@ -14,12 +14,19 @@ internal sealed record AnswerProbe(string Ask, IReadOnlyList<RichText> GoodAnswe
 {
     /// <summary>Chooses the probe that suits the kind of question, and how it was answered.</summary>
     /// <param name="question">What the candidate is shown now, which has new numbers if it's a calculation.</param>
-    public static AnswerProbe Create(LiveInterviewItem item, Question question, TestAnswer answer, QuestionBank bank)
+    public static AnswerProbe Create(InterviewRun? run, Question question, TestAnswer answer, QuestionBank bank)
     {
         var test = answer.Item;
-        if (item.RunChange is { } change)
+        if (run?.Change is { } change)
         {
-            return AskAboutRun(change, bank);
+            return Create(
+                InterviewRunText.Describe(run, question, bank),
+                RichText.Of($"The run gives “{change.After}”. Before the change, it gave “{change.Before}”."));
+        }
+
+        if (run is { IsAnswer: true })
+        {
+            return AskAboutSettings(InterviewRunText.Describe(run, question, bank), test);
         }
 
         if (question.Seed != test.Question.Seed)
@@ -51,15 +58,13 @@ internal sealed record AnswerProbe(string Ask, IReadOnlyList<RichText> GoodAnswe
     private static AnswerProbe Create(string ask, params RichText?[] texts) =>
         new(ask, [.. texts.OfType<RichText>().Where(text => text.Html.Length > 0).Distinct()]);
 
-    private static AnswerProbe AskAboutRun(RunChange change, QuestionBank bank)
+    /// <summary>Several settings can be correct, so the key is what happens with the candidate's own.</summary>
+    private static AnswerProbe AskAboutSettings(string start, AttemptItem test)
     {
-        var (scenario, settings) = ScenarioLink.Read(change.Link);
-        var words = bank.WordsOf(scenario);
-        var setting = scenario.Parameters.First(parameter => parameter.Name == change.Setting);
-        var (from, to) = (words.ValueOf(setting, change.From), words.ValueOf(setting, settings.Text(setting.Name)));
+        var correct = test.Score >= 1 ? null : RichText.Of($"A correct answer: {test.CorrectAnswer.Plain}");
         return Create(
-            $"Suppose we change “{words.GetName(setting)}” from {from} to {to}. {change.Question}",
-            RichText.Of($"The run gives “{change.After}”. Before the change, it gave “{change.Before}”."));
+            $"{start} What happens in the run, and why?",
+            [.. test.Feedback?.Findings ?? [], correct, test.Solution.Explanation]);
     }
 
     /// <summary>

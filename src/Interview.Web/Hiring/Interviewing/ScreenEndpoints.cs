@@ -64,14 +64,15 @@ internal static class ScreenEndpoints
         return outcome == TeamOutcome.Succeeded ? TypedResults.NoContent() : TypedResults.NotFound();
     }
 
-    /// <summary>Parses a question's index, then <c>widget</c>, then <c>restart</c>. Each part is optional.</summary>
+    /// <summary>Parses a question's index, <c>widget</c>, <c>play</c>, and <c>restart</c>. Each is optional.</summary>
     private static ScreenChange ParseChange(string text)
     {
         var words = text.Split(' ');
         var index = FormText.ParseInt(words[0]);
         var showsWidget = words is [_, "widget", ..];
+        var playsRun = words is [_, "widget", "play", ..];
         var restartsClock = words[^1] == "restart";
-        return new ScreenChange(index, showsWidget, restartsClock);
+        return new ScreenChange(index, showsWidget, restartsClock, playsRun);
     }
 
     private static async Task<IResult> SaveBoard(string key, DraftChange change, CandidateScreens screens)

@@ -23,7 +23,12 @@ internal sealed record ScreenState(string Shown, double? Seconds, bool ShowsBoar
     public static ScreenState Create(CandidateScreen screen)
     {
         var index = screen.Index?.ToString(CultureInfo.InvariantCulture) ?? "";
-        var shown = screen.ShowsWidget ? $"{index} widget" : index;
+        var shown = screen switch
+        {
+            { PlaysRun: true } => $"{index} widget play",
+            { ShowsWidget: true } => $"{index} widget",
+            _ => index,
+        };
         var isOver = screen.Status is LiveInterviewStatus.Ended or LiveInterviewStatus.Canceled;
         return new ScreenState(shown, screen.Elapsed?.TotalSeconds, screen.ShowsBoard, isOver)
         {

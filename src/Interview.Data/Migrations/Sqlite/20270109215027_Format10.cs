@@ -10,6 +10,13 @@ public partial class Format10 : Migration
     /// <inheritdoc />
     protected override void Up(MigrationBuilder migrationBuilder)
     {
+        migrationBuilder.AddColumn<bool>(
+            name: "plays_run",
+            table: "live_interviews",
+            type: "INTEGER",
+            nullable: false,
+            defaultValue: false);
+
         migrationBuilder.AddColumn<string>(
             name: "details",
             table: "emails",
@@ -20,6 +27,10 @@ public partial class Format10 : Migration
     /// <inheritdoc />
     protected override void Down(MigrationBuilder migrationBuilder)
     {
+        migrationBuilder.DropColumn(
+            name: "plays_run",
+            table: "live_interviews");
+
         migrationBuilder.DropColumn(
             name: "details",
             table: "emails");

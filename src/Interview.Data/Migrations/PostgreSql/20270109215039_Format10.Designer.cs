@@ -6,78 +6,83 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 using Microsoft.EntityFrameworkCore.Storage.ValueConversion;
+using Npgsql.EntityFrameworkCore.PostgreSQL.Metadata;
 
 #nullable disable
 
-namespace Interview.Data.Migrations.Sqlite;
+namespace Interview.Data.Migrations.PostgreSql;
 
-[DbContext(typeof(SqliteDb))]
-[Migration("20270109210050_Format10")]
+[DbContext(typeof(PostgreSqlDb))]
+[Migration("20270109215039_Format10")]
 partial class Format10
 {
     /// <inheritdoc />
     protected override void BuildTargetModel(ModelBuilder modelBuilder)
     {
 #pragma warning disable 612, 618
-        modelBuilder.HasAnnotation("ProductVersion", "11.0.1");
+        modelBuilder
+            .HasAnnotation("ProductVersion", "11.0.1")
+            .HasAnnotation("Relational:MaxIdentifierLength", 63);
+
+        NpgsqlModelBuilderExtensions.UseIdentityByDefaultColumns(modelBuilder);
 
         modelBuilder.Entity("Interview.Data.Accounts.Account", b =>
             {
                 b.Property<Guid>("Id")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
                 b.Property<int>("AccessFailedCount")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("access_failed_count");
 
-                b.Property<long?>("BlockedAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset?>("BlockedAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("blocked_at");
 
                 b.Property<string>("ConcurrencyStamp")
                     .IsConcurrencyToken()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("concurrency_stamp");
 
                 b.Property<string>("Email")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("email");
 
                 b.Property<bool>("EmailConfirmed")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("email_confirmed");
 
                 b.Property<bool>("IsOperator")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("is_operator");
 
                 b.Property<bool>("LockoutEnabled")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("lockout_enabled");
 
-                b.Property<long?>("LockoutEnd")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset?>("LockoutEnd")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("lockout_end");
 
                 b.Property<string>("NormalizedEmail")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("normalized_email");
 
                 b.Property<string>("PasswordHash")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("password_hash");
 
                 b.Property<string>("SecurityStamp")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("security_stamp");
 
-                b.Property<long?>("SeenAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset?>("SeenAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("seen_at");
 
                 b.Property<bool>("TwoFactorEnabled")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("two_factor_enabled");
 
                 b.HasKey("Id")
@@ -98,16 +103,16 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
-                b.Property<long>("EndsAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("EndsAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("ends_at");
 
                 b.Property<string>("Text")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("text");
 
                 b.HasKey("Id")
@@ -119,24 +124,24 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.ApiAnswerRow", b =>
             {
                 b.Property<Guid>("By")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("by");
 
                 b.Property<string>("RequestHash")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("request_hash");
 
                 b.Property<byte[]>("Answer")
                     .IsRequired()
-                    .HasColumnType("BLOB")
+                    .HasColumnType("bytea")
                     .HasColumnName("answer");
 
-                b.Property<long>("At")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("At")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("at");
 
                 b.Property<Guid>("TeamId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("organization_id");
 
                 b.HasKey("By", "RequestHash")
@@ -149,29 +154,29 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
-                b.Property<long>("CreatedAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("CreatedAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("created_at");
 
                 b.Property<string>("KeyHash")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("key_hash");
 
                 b.Property<string>("Name")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("name");
 
                 b.Property<string>("Scopes")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("scopes");
 
                 b.Property<Guid>("TeamId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("organization_id");
 
                 b.HasKey("Id")
@@ -190,7 +195,7 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.AppliedUpgradeRow", b =>
             {
                 b.Property<int>("Step")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("step");
 
                 b.HasKey("Step")
@@ -203,149 +208,149 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
                 b.Property<string>("AdvanceMessage")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("advance_message");
 
                 b.Property<string>("DeclineMessage")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("decline_message");
 
-                b.Property<long?>("DeletionWarnedOf")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset?>("DeletionWarnedOf")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("deletion_warned_of");
 
                 b.Property<bool>("HasOneReviewer")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("has_one_reviewer");
 
                 b.Property<bool>("IsClosed")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("is_closed");
 
                 b.Property<bool>("IsInterviewOnly")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("is_interview_only");
 
                 b.Property<string>("OpenKeyHash")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("open_key_hash");
 
                 b.Property<int>("OpenMost")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("open_most");
 
                 b.Property<double?>("PassingScore")
-                    .HasColumnType("REAL")
+                    .HasColumnType("double precision")
                     .HasColumnName("passing_score");
 
                 b.Property<Guid?>("ReplacedBy")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("replaced_by");
 
                 b.Property<Guid>("SetId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("set_id");
 
                 b.Property<Guid>("TeamId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("organization_id");
 
                 b.Property<int?>("UpdatedVersion")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("updated_version");
 
                 b.Property<int>("Version")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("version");
 
                 b.Property<string>("VersionMap")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("version_map");
 
                 b.ComplexProperty(typeof(Dictionary<string, object>), "Terms", "Interview.Data.Model.AssessmentRow.Terms#AssessmentTerms", b1 =>
                     {
                         b1.IsRequired();
 
-                        b1.Property<long>("ClosesAt")
-                            .HasColumnType("INTEGER")
+                        b1.Property<DateTimeOffset>("ClosesAt")
+                            .HasColumnType("timestamp with time zone")
                             .HasColumnName("closes_at");
 
                         b1.Property<string>("ContactEmail")
                             .IsRequired()
-                            .HasColumnType("TEXT")
+                            .HasColumnType("text")
                             .HasColumnName("contact_email");
 
                         b1.Property<string>("ContactName")
                             .IsRequired()
-                            .HasColumnType("TEXT")
+                            .HasColumnType("text")
                             .HasColumnName("contact_name");
 
                         b1.Property<int?>("DaysToStart")
-                            .HasColumnType("INTEGER")
+                            .HasColumnType("integer")
                             .HasColumnName("days_to_start");
 
                         b1.Property<string>("EmailText")
                             .IsRequired()
-                            .HasColumnType("TEXT")
+                            .HasColumnType("text")
                             .HasColumnName("email_text");
 
                         b1.Property<int>("ExtraPercentMost")
-                            .HasColumnType("INTEGER")
+                            .HasColumnType("integer")
                             .HasColumnName("extra_percent_most");
 
                         b1.Property<string>("Help")
-                            .HasColumnType("TEXT")
+                            .HasColumnType("text")
                             .HasColumnName("help");
 
-                        b1.Property<long>("KeepUntil")
-                            .HasColumnType("INTEGER")
+                        b1.Property<DateTimeOffset>("KeepUntil")
+                            .HasColumnType("timestamp with time zone")
                             .HasColumnName("keep_until");
 
                         b1.Property<int>("Minutes")
-                            .HasColumnType("INTEGER")
+                            .HasColumnType("integer")
                             .HasColumnName("minutes");
 
-                        b1.Property<long>("OpensAt")
-                            .HasColumnType("INTEGER")
+                        b1.Property<DateTimeOffset>("OpensAt")
+                            .HasColumnType("timestamp with time zone")
                             .HasColumnName("opens_at");
 
                         b1.Property<bool>("RecordsFocus")
-                            .HasColumnType("INTEGER")
+                            .HasColumnType("boolean")
                             .HasColumnName("records_focus");
 
                         b1.Property<bool>("RecordsPastes")
-                            .HasColumnType("INTEGER")
+                            .HasColumnType("boolean")
                             .HasColumnName("records_pastes");
 
                         b1.Property<bool>("Reminds")
-                            .HasColumnType("INTEGER")
+                            .HasColumnType("boolean")
                             .HasColumnName("reminds");
 
                         b1.Property<string>("Shows")
                             .IsRequired()
-                            .HasColumnType("TEXT")
+                            .HasColumnType("text")
                             .HasColumnName("shows");
 
                         b1.Property<bool>("SkipsDemographicSurvey")
-                            .HasColumnType("INTEGER")
+                            .HasColumnType("boolean")
                             .HasColumnName("skips_demographic_survey");
 
                         b1.Property<string>("TimeZone")
-                            .HasColumnType("TEXT")
+                            .HasColumnType("text")
                             .HasColumnName("time_zone");
 
                         b1.Property<string>("Title")
                             .IsRequired()
-                            .HasColumnType("TEXT")
+                            .HasColumnType("text")
                             .HasColumnName("title");
 
                         b1.Property<string>("Welcome")
                             .IsRequired()
-                            .HasColumnType("TEXT")
+                            .HasColumnType("text")
                             .HasColumnName("welcome");
                     });
 
@@ -366,74 +371,74 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
-                b.Property<long>("At")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("At")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("at");
 
                 b.Property<int?>("Confidence")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("certainty");
 
                 b.Property<string>("ContentHash")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("content_hash");
 
                 b.Property<int>("Hints")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("hints");
 
                 b.Property<int?>("Index")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("place");
 
                 b.Property<bool>("MovesSchedule")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("moves_schedule");
 
                 b.Property<string>("QuestionId")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("question_id");
 
                 b.Property<string>("Reread")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("reread");
 
                 b.Property<string>("Response")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("response");
 
                 b.Property<double>("Score")
-                    .HasColumnType("REAL")
+                    .HasColumnType("double precision")
                     .HasColumnName("score");
 
                 b.Property<long>("Seed")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("bigint")
                     .HasColumnName("seed");
 
                 b.Property<Guid?>("SessionId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("session_id");
 
                 b.Property<int?>("TookMs")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("took_ms");
 
                 b.Property<int>("Try")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("try");
 
                 b.Property<Guid>("UserId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("user_id");
 
                 b.Property<string>("Verdict")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("verdict");
 
                 b.HasKey("Id")
@@ -456,57 +461,57 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.AuditEntryRow", b =>
             {
                 b.Property<Guid>("TeamId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("organization_id");
 
                 b.Property<Guid>("Id")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
                 b.Property<string>("Action")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("act");
 
                 b.Property<int?>("Affected")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("affected");
 
                 b.Property<string>("After")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("after");
 
                 b.Property<Guid?>("AssessmentId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("assessment_id");
 
-                b.Property<long>("At")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("At")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("at");
 
                 b.Property<string>("Before")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("before");
 
                 b.Property<Guid>("By")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("by");
 
                 b.Property<int?>("CandidateNumber")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("candidate_number");
 
                 b.Property<string>("Detail")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("detail");
 
                 b.Property<string>("Reason")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("reason");
 
                 b.Property<Guid>("Subject")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("subject");
 
                 b.HasKey("TeamId", "Id")
@@ -524,24 +529,24 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.CandidateInterviewRow", b =>
             {
                 b.Property<Guid>("CandidateId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("candidate_id");
 
                 b.Property<Guid>("SessionId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("session_id");
 
                 b.Property<Guid>("InterviewerId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("interviewer_id");
 
                 b.Property<string>("Notes")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("notes");
 
                 b.Property<string>("OpenerMarks")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("opener_marks");
 
                 b.HasKey("CandidateId", "SessionId")
@@ -557,11 +562,11 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.CandidateLinkRow", b =>
             {
                 b.Property<Guid>("CandidateId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("candidate_id");
 
                 b.Property<Guid>("PersonId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("person_id");
 
                 b.HasKey("CandidateId")
@@ -577,148 +582,148 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
                 b.Property<Guid>("AssessmentId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("assessment_id");
 
                 b.Property<bool>("AwaitsReminder")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("awaits_reminder");
 
                 b.Property<Guid?>("BrowserId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("browser_id");
 
-                b.Property<long?>("Deadline")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset?>("Deadline")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("deadline");
 
                 b.Property<string>("Decision")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("decision");
 
                 b.Property<string>("DecisionEmailState")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("decision_email_state");
 
                 b.Property<string>("DecisionMessage")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("decision_message");
 
-                b.Property<long?>("DecisionSentAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset?>("DecisionSentAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("decision_sent_at");
 
-                b.Property<long?>("DeletionAskedAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset?>("DeletionAskedAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("deletion_asked_at");
 
                 b.Property<string>("DismissedDecision")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("dismissed_decision");
 
                 b.Property<string>("Email")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("email");
 
                 b.Property<string>("EmailState")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("email_state");
 
                 b.Property<string>("ExternalId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("external_id");
 
                 b.Property<int>("ExtraMinutes")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("extra_minutes");
 
                 b.Property<bool>("HasAnsweredGroups")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("has_answered_groups");
 
                 b.Property<bool>("HasSharedEmail")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("has_shared_email");
 
                 b.Property<bool>("IsColleague")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("is_colleague");
 
                 b.Property<bool>("IsEmailProven")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("is_email_proven");
 
                 b.Property<bool>("IsFinished")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("is_finished");
 
                 b.Property<bool>("IsFromOpenLink")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("is_from_open_link");
 
                 b.Property<string>("KeyHash")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("key_hash");
 
                 b.Property<Guid?>("LearnerId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("learner_id");
 
                 b.Property<byte[]>("LockedKey")
-                    .HasColumnType("BLOB")
+                    .HasColumnType("bytea")
                     .HasColumnName("locked_key");
 
                 b.Property<string>("Name")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("name");
 
                 b.Property<string>("NotifiedGroup")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("told_group");
 
                 b.Property<string>("NotifiedResult")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("told_result");
 
                 b.Property<int>("Number")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("number");
 
                 b.Property<string>("Openers")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("openers");
 
                 b.Property<int?>("PublishedStatus")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("published_status");
 
                 b.Property<int?>("ReopenedMinutes")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("reopened_minutes");
 
-                b.Property<long?>("ResultDueAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset?>("ResultDueAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("result_due_at");
 
                 b.Property<string>("SentDecision")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("sent_decision");
 
                 b.Property<Guid?>("SessionId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("session_id");
 
                 b.Property<string>("Tracker")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("tracker");
 
                 b.Property<string>("TrackerAddress")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("tracker_address");
 
                 b.HasKey("Id")
@@ -755,20 +760,20 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.ChosenModelRow", b =>
             {
                 b.Property<Guid>("UserId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("user_id");
 
                 b.Property<string>("Address")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("address");
 
                 b.Property<string>("EncryptedKey")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("encrypted_key");
 
                 b.Property<string>("Model")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("model");
 
                 b.HasKey("UserId")
@@ -780,29 +785,29 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.ContentRow", b =>
             {
                 b.Property<string>("Hash")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("hash");
 
                 b.Property<string>("PreviousRevisedSource")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("previous_revised_source");
 
                 b.Property<string>("QuestionId")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("question_id");
 
                 b.Property<int>("ReaderVersion")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("reader_version");
 
                 b.Property<string>("RevisedSource")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("revised_source");
 
                 b.Property<string>("Source")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("source");
 
                 b.HasKey("Hash")
@@ -821,25 +826,25 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.CorrectionRow", b =>
             {
                 b.Property<Guid>("AssessmentId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("assessment_id");
 
                 b.Property<string>("ContentHash")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("content_hash");
 
                 b.Property<string>("CorrectedHash")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("corrected_hash");
 
                 b.Property<string>("Entries")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("entries");
 
                 b.Property<string>("QuestionId")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("question_id");
 
                 b.HasKey("AssessmentId", "ContentHash")
@@ -852,11 +857,11 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
-                b.Property<long>("CreatedAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("CreatedAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("created_at");
 
                 b.HasKey("Id")
@@ -868,33 +873,33 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.DecisionRow", b =>
             {
                 b.Property<Guid>("CandidateId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("candidate_id");
 
                 b.Property<Guid>("Id")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
-                b.Property<long>("At")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("At")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("at");
 
                 b.Property<Guid>("By")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("by");
 
                 b.Property<string>("Decision")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("decision");
 
                 b.Property<bool>("IsStageKnown")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("is_round_known");
 
                 b.Property<string>("Reason")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("reason");
 
                 b.HasKey("CandidateId", "Id")
@@ -907,24 +912,24 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
-                b.Property<long>("At")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("At")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("at");
 
                 b.Property<string>("Item")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("item");
 
                 b.Property<string>("Kind")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("kind");
 
                 b.Property<Guid>("Subject")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("subject");
 
                 b.HasKey("Id")
@@ -940,41 +945,41 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
                 b.Property<string>("Body")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("body");
 
-                b.Property<long>("CreatedAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("CreatedAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("created_at");
 
-                b.Property<long?>("DeliveredAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset?>("DeliveredAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("delivered_at");
 
-                b.Property<long?>("DueAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset?>("DueAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("due_at");
 
                 b.Property<string>("Event")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("event");
 
                 b.Property<string>("Outcome")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("outcome");
 
                 b.Property<int>("Tries")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("tries");
 
                 b.Property<Guid>("WebhookId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("webhook_id");
 
                 b.HasKey("Id")
@@ -993,24 +998,24 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.DraftRow", b =>
             {
                 b.Property<Guid>("UserId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("user_id");
 
                 b.Property<string>("Name")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("name");
 
-                b.Property<long>("ChangedAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("ChangedAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("changed_at");
 
                 b.Property<int>("Number")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("number");
 
                 b.Property<string>("Text")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("text");
 
                 b.HasKey("UserId", "Name")
@@ -1026,44 +1031,44 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
                 b.Property<Guid?>("AccountId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("account_id");
 
                 b.Property<Guid?>("CandidateId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("candidate_id");
 
                 b.Property<string>("Details")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("details");
 
-                b.Property<long>("DueAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("DueAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("due_at");
 
-                b.Property<long>("ExpiresAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("ExpiresAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("expires_at");
 
                 b.Property<Guid?>("InterviewId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("interview_id");
 
                 b.Property<string>("Later")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("later");
 
                 b.Property<byte[]>("Locked")
                     .IsRequired()
-                    .HasColumnType("BLOB")
+                    .HasColumnType("bytea")
                     .HasColumnName("locked");
 
                 b.Property<int>("Tries")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("tries");
 
                 b.HasKey("Id")
@@ -1084,23 +1089,23 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.EstimateRow", b =>
             {
                 b.Property<Guid>("AssessmentId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("assessment_id");
 
                 b.Property<Guid>("MemberId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("member_id");
 
                 b.Property<int>("Slot")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("slot");
 
                 b.Property<int>("Estimate")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("estimate");
 
                 b.Property<bool>("FollowsScores")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("follows_scores");
 
                 b.HasKey("AssessmentId", "MemberId", "Slot")
@@ -1112,24 +1117,24 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.EvidenceRow", b =>
             {
                 b.Property<Guid>("CandidateId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("candidate_id");
 
                 b.Property<Guid>("Id")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
-                b.Property<long>("At")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("At")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("at");
 
                 b.Property<string>("Kind")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("kind");
 
                 b.Property<int>("Size")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("size");
 
                 b.HasKey("CandidateId", "Id")
@@ -1141,15 +1146,15 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.GraderRow", b =>
             {
                 b.Property<Guid>("AssessmentId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("assessment_id");
 
                 b.Property<Guid>("MemberId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("member_id");
 
                 b.Property<bool>("IsGrader")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("marks");
 
                 b.HasKey("AssessmentId", "MemberId")
@@ -1161,19 +1166,19 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.GroupCountRow", b =>
             {
                 b.Property<Guid>("AssessmentId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("assessment_id");
 
                 b.Property<bool>("IsAdvanced")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("is_advanced");
 
                 b.Property<string>("Name")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("name");
 
                 b.Property<int>("Count")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("count");
 
                 b.HasKey("AssessmentId", "IsAdvanced", "Name")
@@ -1186,11 +1191,11 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
-                b.Property<long>("At")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("At")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("at");
 
                 b.HasKey("Id")
@@ -1202,16 +1207,16 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.InterviewBoardRow", b =>
             {
                 b.Property<Guid>("InterviewId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("interview_id");
 
                 b.Property<string>("Drawing")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("drawing");
 
                 b.Property<int>("Number")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("number");
 
                 b.HasKey("InterviewId")
@@ -1223,29 +1228,29 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.InterviewDecisionRow", b =>
             {
                 b.Property<Guid>("InterviewId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("interview_id");
 
                 b.Property<Guid>("Id")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
-                b.Property<long>("At")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("At")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("at");
 
                 b.Property<Guid>("By")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("by");
 
                 b.Property<string>("Decision")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("decision");
 
                 b.Property<string>("Reason")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("reason");
 
                 b.HasKey("InterviewId", "Id")
@@ -1258,26 +1263,26 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
                 b.Property<string>("Domain")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("domain");
 
                 b.Property<string>("Provider")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("provider");
 
                 b.Property<string>("Role")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("role");
 
                 b.Property<Guid>("TeamId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("organization_id");
 
                 b.HasKey("Id")
@@ -1297,100 +1302,106 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
-                b.Property<long?>("CanceledAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset?>("CanceledAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("canceled_at");
 
                 b.Property<Guid>("CandidateId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("candidate_id");
 
-                b.Property<long>("CreatedAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("CreatedAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("created_at");
 
                 b.Property<Guid?>("CreatedBy")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("created_by");
 
                 b.Property<string>("Decision")
                     .IsRequired()
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasDefaultValue("Open")
                     .HasColumnName("decision");
 
                 b.Property<string>("DecisionEmailState")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("decision_email_state");
 
                 b.Property<string>("DecisionMessage")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("decision_message");
 
-                b.Property<long?>("DecisionSentAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset?>("DecisionSentAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("decision_sent_at");
 
                 b.Property<string>("DismissedDecision")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("dismissed_decision");
 
-                b.Property<long?>("EndedAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset?>("EndedAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("ended_at");
 
                 b.Property<string>("FrozenReport")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("frozen_report");
 
                 b.Property<bool>("HasLegacyDecision")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("has_legacy_decision");
 
                 b.Property<string>("Items")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("items");
 
                 b.Property<string>("Key")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("key");
 
+                b.Property<bool>("PlaysRun")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("boolean")
+                    .HasDefaultValue(false)
+                    .HasColumnName("plays_run");
+
                 b.Property<string>("SentDecision")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("sent_decision");
 
                 b.Property<Guid>("SetId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("set_id");
 
-                b.Property<long?>("ShownAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset?>("ShownAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("shown_at");
 
                 b.Property<int?>("ShownIndex")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("shown_place");
 
                 b.Property<bool>("ShowsBoard")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("shows_board");
 
                 b.Property<bool>("ShowsWidget")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("shows_widget");
 
-                b.Property<long?>("StartedAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset?>("StartedAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("started_at");
 
                 b.Property<int>("Version")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("version");
 
                 b.HasKey("Id")
@@ -1413,58 +1424,58 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
-                b.Property<long>("AnswerBy")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("AnswerBy")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("answer_by");
 
                 b.Property<string>("CallKey")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("call_key");
 
-                b.Property<long?>("EndedAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset?>("EndedAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("ended_at");
 
                 b.Property<bool>("HasBegun")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("has_begun");
 
                 b.Property<string>("Kind")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("kind");
 
                 b.Property<string>("Link")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("link");
 
                 b.Property<int>("Minutes")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("minutes");
 
                 b.Property<int>("Moves")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("moves");
 
                 b.Property<int>("Sessions")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("rounds");
 
-                b.Property<long>("StartsAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("StartsAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("starts_at");
 
                 b.Property<string>("State")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("state");
 
-                b.Property<long?>("WaitsSince")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset?>("WaitsSince")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("waits_since");
 
                 b.HasKey("Id")
@@ -1479,116 +1490,116 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.MatchSeatRow", b =>
             {
                 b.Property<Guid>("MatchId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("match_id");
 
                 b.Property<Guid>("UserId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("user_id");
 
-                b.Property<long?>("ArrivedAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset?>("ArrivedAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("arrived_at");
 
                 b.Property<bool>("AsksFirst")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("asks_first");
 
                 b.Property<string>("Excuse")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("excuse");
 
                 b.Property<string>("Feedback")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("feedback");
 
-                b.Property<long?>("FeedbackDueAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset?>("FeedbackDueAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("feedback_due_at");
 
-                b.Property<long?>("FeedbackShownAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset?>("FeedbackShownAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("feedback_shown_at");
 
                 b.Property<bool>("HasAgreed")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("has_agreed");
 
                 b.Property<bool>("HasEnded")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("has_ended");
 
                 b.Property<bool>("HasSentFeedback")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("has_sent_feedback");
 
                 b.Property<bool?>("IsKept")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("is_kept");
 
                 b.Property<bool>("IsNeverAgain")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("is_never_again");
 
                 b.Property<bool>("IsReminded")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("is_reminded");
 
                 b.Property<bool>("IsReportUnread")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("is_report_unread");
 
                 b.Property<bool>("IsUnaware")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("is_unaware");
 
                 b.Property<string>("Level")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("level");
 
                 b.Property<string>("Mock")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("mock");
 
                 b.Property<bool>("MustConfirm")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("must_confirm");
 
                 b.Property<string>("News")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("news");
 
                 b.Property<string>("Note")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("note");
 
                 b.Property<bool>("OwesInterview")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("owes_interview");
 
-                b.Property<long?>("RemindAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset?>("RemindAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("remind_at");
 
                 b.Property<string>("Report")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("report");
 
                 b.Property<string>("ReportText")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("report_text");
 
-                b.Property<long?>("SeenAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset?>("SeenAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("seen_at");
 
                 b.Property<Guid?>("SessionId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("round_id");
 
                 b.Property<bool>("WasLooking")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("was_looking");
 
                 b.HasKey("MatchId", "UserId")
@@ -1616,25 +1627,25 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
-                b.Property<long>("ExpiresAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("ExpiresAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("expires_at");
 
                 b.Property<string>("KeyHash")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("key_hash");
 
                 b.Property<string>("Role")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("role");
 
                 b.Property<Guid>("TeamId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("organization_id");
 
                 b.HasKey("Id")
@@ -1653,32 +1664,32 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.MemberRow", b =>
             {
                 b.Property<Guid>("TeamId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("organization_id");
 
                 b.Property<Guid>("UserId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("user_id");
 
                 b.Property<string>("Assessments")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("assessments");
 
-                b.Property<long>("JoinedAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("JoinedAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("joined_at");
 
-                b.Property<long?>("NotifiedAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset?>("NotifiedAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("told_at");
 
                 b.Property<string>("Role")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("role");
 
                 b.Property<int?>("Wanted")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("wanted");
 
                 b.HasKey("TeamId", "UserId")
@@ -1693,30 +1704,30 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.MockEventRow", b =>
             {
                 b.Property<Guid>("SessionId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("session_id");
 
                 b.Property<int>("Number")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("number");
 
-                b.Property<long>("At")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("At")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("at");
 
                 b.Property<string>("By")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("by");
 
                 b.Property<string>("Kind")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("kind");
 
                 b.Property<string>("Text")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("text");
 
                 b.HasKey("SessionId", "Number")
@@ -1728,24 +1739,24 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.MockPaperRow", b =>
             {
                 b.Property<Guid>("SessionId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("session_id");
 
                 b.Property<string>("Paper")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("paper");
 
                 b.Property<string>("LateText")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("late_text");
 
                 b.Property<int>("Number")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("number");
 
                 b.Property<string>("Text")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("text");
 
                 b.HasKey("SessionId", "Paper")
@@ -1758,65 +1769,65 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
                 b.Property<Guid?>("CandidateId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("candidate_id");
 
                 b.Property<string>("ContentHash")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("content_hash");
 
-                b.Property<long>("CreatedAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("CreatedAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("created_at");
 
                 b.Property<string>("FrozenReport")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("frozen_report");
 
                 b.Property<Guid?>("InterviewerId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("interviewer_id");
 
                 b.Property<string>("InviteKey")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("invite_key");
 
                 b.Property<bool>("IsAssessed")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("is_assessed");
 
                 b.Property<int>("LastChange")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("last_change");
 
                 b.Property<string>("Level")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("level");
 
                 b.Property<Guid?>("MatchId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("match_id");
 
                 b.Property<int>("Minutes")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("minutes");
 
                 b.Property<string>("Mock")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("mock");
 
-                b.Property<long?>("ScheduledFor")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset?>("ScheduledFor")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("scheduled_for");
 
                 b.Property<string>("ShareKey")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("share_key");
 
                 b.HasKey("Id")
@@ -1842,24 +1853,24 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.MockVersionRow", b =>
             {
                 b.Property<Guid>("SessionId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("session_id");
 
                 b.Property<string>("Paper")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("paper");
 
                 b.Property<int>("Number")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("number");
 
                 b.Property<string>("Text")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("text");
 
-                b.Property<long>("Until")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("Until")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("until");
 
                 b.HasKey("SessionId", "Paper", "Number")
@@ -1872,29 +1883,29 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
                 b.Property<string>("Figures")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("figures");
 
                 b.Property<string>("Name")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("name");
 
-                b.Property<long>("SeenAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("SeenAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("seen_at");
 
                 b.Property<bool>("TracksAnswerRevisions")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("tracks_answer_revisions");
 
                 b.Property<bool>("TracksLearnerRevisions")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("tracks_learner_revisions");
 
                 b.HasKey("Id")
@@ -1906,27 +1917,27 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.NoticeRow", b =>
             {
                 b.Property<Guid>("TeamId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("organization_id");
 
                 b.Property<Guid>("UserId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("user_id");
 
                 b.Property<Guid>("Id")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
-                b.Property<long>("DueAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("DueAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("due_at");
 
                 b.Property<int>("Kind")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("kind");
 
                 b.Property<Guid>("Subject")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("subject");
 
                 b.HasKey("TeamId", "UserId", "Id")
@@ -1942,26 +1953,26 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
                 b.Property<byte[]>("Bytes")
                     .IsRequired()
-                    .HasColumnType("BLOB")
+                    .HasColumnType("bytea")
                     .HasColumnName("bytes");
 
                 b.Property<string>("Name")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("name");
 
                 b.Property<Guid>("OwnerId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("owner_id");
 
                 b.Property<string>("OwnerKind")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("owner_kind");
 
                 b.HasKey("Id")
@@ -1977,42 +1988,42 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
-                b.Property<long>("ChangedAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("ChangedAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("changed_at");
 
                 b.Property<string>("ContentHash")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("content_hash");
 
                 b.Property<string>("IncompleteSource")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("incomplete_source");
 
                 b.Property<string>("OptionIds")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("option_ids");
 
                 b.Property<Guid>("OwnerId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("owner_id");
 
                 b.Property<string>("OwnerKind")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("owner_kind");
 
                 b.Property<string>("Source")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("source");
 
                 b.Property<string>("State")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("state");
 
                 b.HasKey("Id")
@@ -2027,15 +2038,15 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.PanelMemberRow", b =>
             {
                 b.Property<Guid>("InterviewId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("interview_id");
 
                 b.Property<Guid>("MemberId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("member_id");
 
-                b.Property<long>("AddedAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("AddedAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("added_at");
 
                 b.HasKey("InterviewId", "MemberId")
@@ -2050,81 +2061,81 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.PartnerRow", b =>
             {
                 b.Property<Guid>("UserId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("user_id");
 
-                b.Property<long>("ActiveUntil")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("ActiveUntil")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("active_until");
 
-                b.Property<long>("AskedAroundAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("AskedAroundAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("asked_around_at");
 
-                b.Property<long>("AskedAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("AskedAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("asked_at");
 
                 b.Property<string>("CalendarKey")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("calendar_key");
 
                 b.Property<string>("Hours")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("hours");
 
-                b.Property<long>("InLineSince")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("InLineSince")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("in_line_since");
 
-                b.Property<long>("InLineUntil")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("InLineUntil")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("in_line_until");
 
                 b.Property<bool>("IsAdult")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("is_adult");
 
                 b.Property<bool>("IsLooking")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("is_looking");
 
                 b.Property<int>("Languages")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("languages");
 
                 b.Property<string>("Level")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("level");
 
                 b.Property<string>("Name")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("name");
 
                 b.Property<bool>("TakesQuestions")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("takes_questions");
 
                 b.Property<string>("TimeZone")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("time_zone");
 
                 b.Property<string>("Turns")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("turns");
 
-                b.Property<long?>("WaitsSince")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset?>("WaitsSince")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("waits_since");
 
                 b.Property<string>("Wish")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("wish");
 
                 b.HasKey("UserId")
@@ -2147,30 +2158,30 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
-                b.Property<long>("At")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("At")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("at");
 
-                b.Property<long?>("ClosedAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset?>("ClosedAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("closed_at");
 
                 b.Property<string>("Item")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("item");
 
                 b.Property<string>("Kind")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("kind");
 
                 b.Property<string>("Text")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("text");
 
                 b.HasKey("Id")
@@ -2185,19 +2196,19 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.QuestionRatingRow", b =>
             {
                 b.Property<string>("QuestionId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("question_id");
 
                 b.Property<double>("Deviation")
-                    .HasColumnType("REAL")
+                    .HasColumnType("double precision")
                     .HasColumnName("deviation");
 
                 b.Property<double>("Value")
-                    .HasColumnType("REAL")
+                    .HasColumnType("double precision")
                     .HasColumnName("value");
 
                 b.Property<double>("Volatility")
-                    .HasColumnType("REAL")
+                    .HasColumnType("double precision")
                     .HasColumnName("volatility");
 
                 b.HasKey("QuestionId")
@@ -2210,49 +2221,49 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
                 b.Property<string>("AdvanceMessage")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("advance_message");
 
-                b.Property<long>("ChangedAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("ChangedAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("changed_at");
 
                 b.Property<Guid?>("ChangedBy")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("changed_by");
 
                 b.Property<string>("DeclineMessage")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("decline_message");
 
                 b.Property<string>("Draft")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("draft");
 
                 b.Property<bool>("IsArchived")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("is_archived");
 
                 b.Property<bool>("IsInReview")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("is_in_review");
 
                 b.Property<string>("RequestedUpdate")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("requested_update");
 
                 b.Property<Guid>("TeamId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("organization_id");
 
                 b.Property<string>("Title")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("title");
 
                 b.HasKey("Id")
@@ -2268,20 +2279,20 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
                 b.Property<Guid>("AssessmentId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("assessment_id");
 
-                b.Property<long>("ExpiresAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("ExpiresAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("expires_at");
 
                 b.Property<string>("KeyHash")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("key_hash");
 
                 b.HasKey("Id")
@@ -2300,25 +2311,25 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.ReviewRow", b =>
             {
                 b.Property<Guid>("CandidateId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("candidate_id");
 
                 b.Property<Guid>("ReviewerId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("reviewer_id");
 
-                b.Property<long>("At")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("At")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("at");
 
                 b.Property<string>("Comment")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("comment");
 
                 b.Property<string>("Grades")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("marks");
 
                 b.HasKey("CandidateId", "ReviewerId")
@@ -2333,27 +2344,27 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.SavedItemRow", b =>
             {
                 b.Property<Guid>("UserId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("user_id");
 
                 b.Property<string>("Item")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("item");
 
-                b.Property<long>("ChangedAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("ChangedAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("changed_at");
 
                 b.Property<bool>("IsBookmarked")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("is_bookmarked");
 
                 b.Property<bool>("IsRead")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("is_read");
 
                 b.Property<string>("Note")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("note");
 
                 b.HasKey("UserId", "Item")
@@ -2365,31 +2376,31 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.ScorecardRow", b =>
             {
                 b.Property<Guid>("InterviewId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("interview_id");
 
                 b.Property<Guid>("MemberId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("member_id");
 
-                b.Property<long?>("AmendedAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset?>("AmendedAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("amended_at");
 
                 b.Property<int>("AmendmentCount")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("amendment_count");
 
-                b.Property<long>("At")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("At")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("at");
 
                 b.Property<string>("Content")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("content");
 
                 b.Property<int?>("FirstRecommendation")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("first_recommendation");
 
                 b.HasKey("InterviewId", "MemberId")
@@ -2401,75 +2412,75 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.SessionItemRow", b =>
             {
                 b.Property<Guid>("SessionId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("session_id");
 
                 b.Property<int>("Index")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("place");
 
                 b.Property<string>("ContentHash")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("content_hash");
 
                 b.Property<string>("Draft")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("draft");
 
                 b.Property<int?>("DraftLateSeconds")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("draft_late_seconds");
 
                 b.Property<int>("DraftNumber")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("draft_number");
 
                 b.Property<string>("FailedCode")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("failed_code");
 
                 b.Property<int>("Hints")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("hints");
 
                 b.Property<bool>("IsFlagged")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("is_flagged");
 
                 b.Property<bool>("IsShown")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("is_shown");
 
                 b.Property<string>("PassingCode")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("passing_code");
 
                 b.Property<string>("QuestionId")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("question_id");
 
                 b.Property<string>("Reason")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("reason");
 
                 b.Property<string>("Section")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("section");
 
                 b.Property<string>("SectionTitle")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("section_title");
 
                 b.Property<long>("Seed")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("bigint")
                     .HasColumnName("seed");
 
                 b.Property<int?>("SetRow")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("set_row");
 
                 b.HasKey("SessionId", "Index")
@@ -2482,58 +2493,58 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
                 b.Property<bool>("AsksConfidence")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("asks_certainty");
 
                 b.Property<string>("CompensatedOutages")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("compensated_outages");
 
-                b.Property<long?>("Deadline")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset?>("Deadline")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("deadline");
 
-                b.Property<long?>("FinishedAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset?>("FinishedAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("finished_at");
 
                 b.Property<string>("Mode")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("mode");
 
                 b.Property<int>("PausedSeconds")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("paused_seconds");
 
                 b.Property<int>("Position")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("position");
 
                 b.Property<string>("Quiz")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("quiz");
 
-                b.Property<long>("StartedAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("StartedAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("started_at");
 
                 b.Property<string>("Title")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("title");
 
                 b.Property<Guid>("UserId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("user_id");
 
                 b.Property<string>("Wishes")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("wishes");
 
                 b.HasKey("Id")
@@ -2565,20 +2576,20 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.SetVersionRow", b =>
             {
                 b.Property<Guid>("SetId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("set_id");
 
                 b.Property<int>("Number")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("number");
 
                 b.Property<string>("Frozen")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("frozen");
 
-                b.Property<long>("PublishedAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("PublishedAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("published_at");
 
                 b.HasKey("SetId", "Number")
@@ -2590,15 +2601,15 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.SettingsRow", b =>
             {
                 b.Property<Guid>("UserId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("user_id");
 
-                b.Property<long>("RemindedAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("RemindedAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("reminded_at");
 
                 b.Property<string>("Zones")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("zones");
 
                 b.ComplexProperty(typeof(Dictionary<string, object>), "Settings", "Interview.Data.Model.SettingsRow.Settings#LearnerSettings", b1 =>
@@ -2606,45 +2617,45 @@ partial class Format10
                         b1.IsRequired();
 
                         b1.Property<bool>("AsksConfidence")
-                            .HasColumnType("INTEGER")
+                            .HasColumnType("boolean")
                             .HasColumnName("asks_certainty");
 
                         b1.Property<int>("DailyQuestions")
-                            .HasColumnType("INTEGER")
+                            .HasColumnType("integer")
                             .HasColumnName("daily_questions");
 
                         b1.Property<double>("DesiredRetention")
-                            .HasColumnType("REAL")
+                            .HasColumnType("double precision")
                             .HasColumnName("desired_retention");
 
                         b1.Property<bool>("EmailsReviews")
-                            .HasColumnType("INTEGER")
+                            .HasColumnType("boolean")
                             .HasColumnName("emails_reviews");
 
                         b1.Property<bool>("IgnoresSingleKeys")
-                            .HasColumnType("INTEGER")
+                            .HasColumnType("boolean")
                             .HasColumnName("ignores_single_keys");
 
                         b1.Property<DateOnly?>("InterviewOn")
-                            .HasColumnType("TEXT")
+                            .HasColumnType("date")
                             .HasColumnName("interview_on");
 
                         b1.Property<string>("Level")
-                            .HasColumnType("TEXT")
+                            .HasColumnType("text")
                             .HasColumnName("level");
 
                         b1.Property<string>("Motion")
                             .IsRequired()
-                            .HasColumnType("TEXT")
+                            .HasColumnType("text")
                             .HasColumnName("motion");
 
                         b1.Property<string>("Theme")
                             .IsRequired()
-                            .HasColumnType("TEXT")
+                            .HasColumnType("text")
                             .HasColumnName("theme");
 
                         b1.Property<string>("TimeZone")
-                            .HasColumnType("TEXT")
+                            .HasColumnType("text")
                             .HasColumnName("time_zone");
                     });
 
@@ -2662,45 +2673,45 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
                 b.Property<string>("Answers")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("answers");
 
-                b.Property<long>("ChangedAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("ChangedAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("changed_at");
 
                 b.Property<string>("Drill")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("curveball");
 
                 b.Property<DateOnly?>("FinishedOn")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("date")
                     .HasColumnName("finished_on");
 
                 b.Property<int>("Number")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("number");
 
                 b.Property<string>("Report")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("report");
 
                 b.Property<string>("Topic")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("topic");
 
                 b.Property<Guid>("UserId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("user_id");
 
                 b.Property<int>("Version")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("version");
 
                 b.HasKey("Id")
@@ -2716,37 +2727,37 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
                 b.Property<Guid>("AccountId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("account_id");
 
-                b.Property<long>("At")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("At")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("at");
 
                 b.Property<string>("Browser")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("browser");
 
                 b.Property<string>("Domain")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("domain");
 
                 b.Property<string>("Provider")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("provider");
 
-                b.Property<long>("SeenAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("SeenAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("seen_at");
 
                 b.Property<string>("Stamp")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("stamp");
 
                 b.HasKey("Id")
@@ -2761,55 +2772,55 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.StudyPlanRow", b =>
             {
                 b.Property<Guid>("UserId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("user_id");
 
                 b.Property<string>("CalendarKey")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("calendar_key");
 
                 b.Property<DateOnly>("First")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("date")
                     .HasColumnName("first");
 
                 b.Property<Guid>("Id")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
                 b.Property<bool>("IsStopped")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("is_stopped");
 
                 b.Property<int?>("Minutes")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("minutes");
 
                 b.Property<string>("Plan")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("plan");
 
-                b.Property<long>("StartedAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("StartedAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("started_at");
 
                 b.Property<string>("Ticks")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("ticks");
 
                 b.Property<string>("TimeZone")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("time_zone");
 
                 b.Property<DateOnly?>("Until")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("date")
                     .HasColumnName("until");
 
                 b.Property<int>("Week")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("week");
 
                 b.HasKey("UserId")
@@ -2826,63 +2837,63 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
-                b.Property<long>("At")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("At")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("at");
 
                 b.Property<bool>("Counts")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("counts");
 
                 b.Property<DateOnly>("Day")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("date")
                     .HasColumnName("day");
 
                 b.Property<string>("Events")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("events");
 
                 b.Property<bool?>("Held")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("held");
 
                 b.Property<int>("Number")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("number");
 
                 b.Property<int>("Points")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("points");
 
                 b.Property<int?>("Said")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("said");
 
                 b.Property<string>("Script")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("script");
 
                 b.Property<string>("Situation")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("situation");
 
                 b.Property<string>("Topic")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("topic");
 
                 b.Property<Guid>("UserId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("user_id");
 
                 b.Property<bool>("WasRun")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("was_run");
 
                 b.HasKey("Id")
@@ -2897,42 +2908,42 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.TeamQuestionEventRow", b =>
             {
                 b.Property<Guid>("QuestionId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("item_id");
 
                 b.Property<Guid>("Id")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
-                b.Property<long>("At")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("At")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("at");
 
                 b.Property<Guid>("By")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("by");
 
                 b.Property<string>("Comment")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("comment");
 
                 b.Property<string>("ContentHash")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("content_hash");
 
                 b.Property<string>("Source")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("source");
 
                 b.Property<string>("Step")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("step");
 
                 b.Property<Guid>("TeamId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("organization_id");
 
                 b.HasKey("QuestionId", "Id")
@@ -2945,28 +2956,28 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
-                b.Property<long>("CreatedAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("CreatedAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("created_at");
 
                 b.Property<bool>("LacksReservedQuestions")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("lacks_reserved_questions");
 
                 b.Property<string>("Name")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("name");
 
                 b.Property<bool>("ReviewsSets")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("reviews_sets");
 
                 b.Property<bool>("SkipsQuestionApproval")
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("boolean")
                     .HasColumnName("skips_question_approval");
 
                 b.HasKey("Id")
@@ -2979,24 +2990,24 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
                 b.Property<string>("Action")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("act");
 
-                b.Property<long>("At")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("At")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("at");
 
                 b.Property<Guid?>("By")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("by");
 
                 b.Property<Guid>("Subject")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("subject");
 
                 b.HasKey("Id")
@@ -3012,19 +3023,19 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
                 b.Property<Guid?>("AnswerRevision")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("answer_revision");
 
-                b.Property<long>("CreatedAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("CreatedAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("created_at");
 
                 b.Property<Guid?>("Revision")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("revision");
 
                 b.HasKey("Id")
@@ -3037,29 +3048,29 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("id");
 
                 b.Property<string>("Address")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("address");
 
-                b.Property<long>("CreatedAt")
-                    .HasColumnType("INTEGER")
+                b.Property<DateTimeOffset>("CreatedAt")
+                    .HasColumnType("timestamp with time zone")
                     .HasColumnName("created_at");
 
                 b.Property<string>("Secret")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("secret");
 
                 b.Property<Guid>("TeamId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("organization_id");
 
                 b.Property<string>("Tracker")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("tracker");
 
                 b.HasKey("Id")
@@ -3073,19 +3084,21 @@ partial class Format10
 
         modelBuilder.Entity("Microsoft.AspNetCore.DataProtection.EntityFrameworkCore.DataProtectionKey", b =>
             {
-                b.Property<int>("Id")
+                var id = b.Property<int>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("INTEGER")
+                    .HasColumnType("integer")
                     .HasColumnName("id");
+
+                NpgsqlPropertyBuilderExtensions.UseIdentityByDefaultColumn(id);
 
                 b.Property<string>("FriendlyName")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("name");
 
                 b.Property<string>("Xml")
                     .IsRequired()
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("xml");
 
                 b.HasKey("Id")
@@ -3097,19 +3110,19 @@ partial class Format10
         modelBuilder.Entity("Microsoft.AspNetCore.Identity.IdentityUserLogin<System.Guid>", b =>
             {
                 b.Property<string>("LoginProvider")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("login_provider");
 
                 b.Property<string>("ProviderKey")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("provider_key");
 
                 b.Property<string>("ProviderDisplayName")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("provider_display_name");
 
                 b.Property<Guid>("UserId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("user_id");
 
                 b.HasKey("LoginProvider", "ProviderKey")
@@ -3124,11 +3137,11 @@ partial class Format10
         modelBuilder.Entity("Microsoft.AspNetCore.Identity.IdentityUserPasskey<System.Guid>", b =>
             {
                 b.Property<byte[]>("CredentialId")
-                    .HasColumnType("BLOB")
+                    .HasColumnType("bytea")
                     .HasColumnName("credential_id");
 
                 b.Property<Guid>("UserId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("user_id");
 
                 b.HasKey("CredentialId")
@@ -3143,19 +3156,19 @@ partial class Format10
         modelBuilder.Entity("Microsoft.AspNetCore.Identity.IdentityUserToken<System.Guid>", b =>
             {
                 b.Property<Guid>("UserId")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("uuid")
                     .HasColumnName("user_id");
 
                 b.Property<string>("LoginProvider")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("login_provider");
 
                 b.Property<string>("Name")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("name");
 
                 b.Property<string>("Value")
-                    .HasColumnType("TEXT")
+                    .HasColumnType("text")
                     .HasColumnName("value");
 
                 b.HasKey("UserId", "LoginProvider", "Name")
@@ -3742,7 +3755,7 @@ partial class Format10
                         b1.Property<byte[]>("ClientDataJson")
                             .IsRequired();
 
-                        b1.Property<long>("CreatedAt");
+                        b1.Property<DateTimeOffset>("CreatedAt");
 
                         b1.Property<bool>("IsBackedUp");
 
@@ -3755,7 +3768,7 @@ partial class Format10
                         b1.Property<byte[]>("PublicKey")
                             .IsRequired();
 
-                        b1.Property<uint>("SignCount");
+                        b1.Property<long>("SignCount");
 
                         b1.PrimitiveCollection<string>("Transports");
 
@@ -3765,7 +3778,7 @@ partial class Format10
 
                         b1
                             .ToJson("data")
-                            .HasColumnType("TEXT");
+                            .HasColumnType("jsonb");
 
                         b1.WithOwner()
                             .HasForeignKey("IdentityUserPasskeyCredentialId");

@@ -6,83 +6,78 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 using Microsoft.EntityFrameworkCore.Storage.ValueConversion;
-using Npgsql.EntityFrameworkCore.PostgreSQL.Metadata;
 
 #nullable disable
 
-namespace Interview.Data.Migrations.PostgreSql;
+namespace Interview.Data.Migrations.Sqlite;
 
-[DbContext(typeof(PostgreSqlDb))]
-[Migration("20270109210059_Format10")]
+[DbContext(typeof(SqliteDb))]
+[Migration("20270109215027_Format10")]
 partial class Format10
 {
     /// <inheritdoc />
     protected override void BuildTargetModel(ModelBuilder modelBuilder)
     {
 #pragma warning disable 612, 618
-        modelBuilder
-            .HasAnnotation("ProductVersion", "11.0.1")
-            .HasAnnotation("Relational:MaxIdentifierLength", 63);
-
-        NpgsqlModelBuilderExtensions.UseIdentityByDefaultColumns(modelBuilder);
+        modelBuilder.HasAnnotation("ProductVersion", "11.0.1");
 
         modelBuilder.Entity("Interview.Data.Accounts.Account", b =>
             {
                 b.Property<Guid>("Id")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
                 b.Property<int>("AccessFailedCount")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("access_failed_count");
 
-                b.Property<DateTimeOffset?>("BlockedAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long?>("BlockedAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("blocked_at");
 
                 b.Property<string>("ConcurrencyStamp")
                     .IsConcurrencyToken()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("concurrency_stamp");
 
                 b.Property<string>("Email")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("email");
 
                 b.Property<bool>("EmailConfirmed")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("email_confirmed");
 
                 b.Property<bool>("IsOperator")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("is_operator");
 
                 b.Property<bool>("LockoutEnabled")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("lockout_enabled");
 
-                b.Property<DateTimeOffset?>("LockoutEnd")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long?>("LockoutEnd")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("lockout_end");
 
                 b.Property<string>("NormalizedEmail")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("normalized_email");
 
                 b.Property<string>("PasswordHash")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("password_hash");
 
                 b.Property<string>("SecurityStamp")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("security_stamp");
 
-                b.Property<DateTimeOffset?>("SeenAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long?>("SeenAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("seen_at");
 
                 b.Property<bool>("TwoFactorEnabled")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("two_factor_enabled");
 
                 b.HasKey("Id")
@@ -103,16 +98,16 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
-                b.Property<DateTimeOffset>("EndsAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("EndsAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("ends_at");
 
                 b.Property<string>("Text")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("text");
 
                 b.HasKey("Id")
@@ -124,24 +119,24 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.ApiAnswerRow", b =>
             {
                 b.Property<Guid>("By")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("by");
 
                 b.Property<string>("RequestHash")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("request_hash");
 
                 b.Property<byte[]>("Answer")
                     .IsRequired()
-                    .HasColumnType("bytea")
+                    .HasColumnType("BLOB")
                     .HasColumnName("answer");
 
-                b.Property<DateTimeOffset>("At")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("at");
 
                 b.Property<Guid>("TeamId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("organization_id");
 
                 b.HasKey("By", "RequestHash")
@@ -154,29 +149,29 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
-                b.Property<DateTimeOffset>("CreatedAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("CreatedAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("created_at");
 
                 b.Property<string>("KeyHash")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("key_hash");
 
                 b.Property<string>("Name")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("name");
 
                 b.Property<string>("Scopes")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("scopes");
 
                 b.Property<Guid>("TeamId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("organization_id");
 
                 b.HasKey("Id")
@@ -195,7 +190,7 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.AppliedUpgradeRow", b =>
             {
                 b.Property<int>("Step")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("step");
 
                 b.HasKey("Step")
@@ -208,149 +203,149 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
                 b.Property<string>("AdvanceMessage")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("advance_message");
 
                 b.Property<string>("DeclineMessage")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("decline_message");
 
-                b.Property<DateTimeOffset?>("DeletionWarnedOf")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long?>("DeletionWarnedOf")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("deletion_warned_of");
 
                 b.Property<bool>("HasOneReviewer")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("has_one_reviewer");
 
                 b.Property<bool>("IsClosed")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("is_closed");
 
                 b.Property<bool>("IsInterviewOnly")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("is_interview_only");
 
                 b.Property<string>("OpenKeyHash")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("open_key_hash");
 
                 b.Property<int>("OpenMost")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("open_most");
 
                 b.Property<double?>("PassingScore")
-                    .HasColumnType("double precision")
+                    .HasColumnType("REAL")
                     .HasColumnName("passing_score");
 
                 b.Property<Guid?>("ReplacedBy")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("replaced_by");
 
                 b.Property<Guid>("SetId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("set_id");
 
                 b.Property<Guid>("TeamId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("organization_id");
 
                 b.Property<int?>("UpdatedVersion")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("updated_version");
 
                 b.Property<int>("Version")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("version");
 
                 b.Property<string>("VersionMap")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("version_map");
 
                 b.ComplexProperty(typeof(Dictionary<string, object>), "Terms", "Interview.Data.Model.AssessmentRow.Terms#AssessmentTerms", b1 =>
                     {
                         b1.IsRequired();
 
-                        b1.Property<DateTimeOffset>("ClosesAt")
-                            .HasColumnType("timestamp with time zone")
+                        b1.Property<long>("ClosesAt")
+                            .HasColumnType("INTEGER")
                             .HasColumnName("closes_at");
 
                         b1.Property<string>("ContactEmail")
                             .IsRequired()
-                            .HasColumnType("text")
+                            .HasColumnType("TEXT")
                             .HasColumnName("contact_email");
 
                         b1.Property<string>("ContactName")
                             .IsRequired()
-                            .HasColumnType("text")
+                            .HasColumnType("TEXT")
                             .HasColumnName("contact_name");
 
                         b1.Property<int?>("DaysToStart")
-                            .HasColumnType("integer")
+                            .HasColumnType("INTEGER")
                             .HasColumnName("days_to_start");
 
                         b1.Property<string>("EmailText")
                             .IsRequired()
-                            .HasColumnType("text")
+                            .HasColumnType("TEXT")
                             .HasColumnName("email_text");
 
                         b1.Property<int>("ExtraPercentMost")
-                            .HasColumnType("integer")
+                            .HasColumnType("INTEGER")
                             .HasColumnName("extra_percent_most");
 
                         b1.Property<string>("Help")
-                            .HasColumnType("text")
+                            .HasColumnType("TEXT")
                             .HasColumnName("help");
 
-                        b1.Property<DateTimeOffset>("KeepUntil")
-                            .HasColumnType("timestamp with time zone")
+                        b1.Property<long>("KeepUntil")
+                            .HasColumnType("INTEGER")
                             .HasColumnName("keep_until");
 
                         b1.Property<int>("Minutes")
-                            .HasColumnType("integer")
+                            .HasColumnType("INTEGER")
                             .HasColumnName("minutes");
 
-                        b1.Property<DateTimeOffset>("OpensAt")
-                            .HasColumnType("timestamp with time zone")
+                        b1.Property<long>("OpensAt")
+                            .HasColumnType("INTEGER")
                             .HasColumnName("opens_at");
 
                         b1.Property<bool>("RecordsFocus")
-                            .HasColumnType("boolean")
+                            .HasColumnType("INTEGER")
                             .HasColumnName("records_focus");
 
                         b1.Property<bool>("RecordsPastes")
-                            .HasColumnType("boolean")
+                            .HasColumnType("INTEGER")
                             .HasColumnName("records_pastes");
 
                         b1.Property<bool>("Reminds")
-                            .HasColumnType("boolean")
+                            .HasColumnType("INTEGER")
                             .HasColumnName("reminds");
 
                         b1.Property<string>("Shows")
                             .IsRequired()
-                            .HasColumnType("text")
+                            .HasColumnType("TEXT")
                             .HasColumnName("shows");
 
                         b1.Property<bool>("SkipsDemographicSurvey")
-                            .HasColumnType("boolean")
+                            .HasColumnType("INTEGER")
                             .HasColumnName("skips_demographic_survey");
 
                         b1.Property<string>("TimeZone")
-                            .HasColumnType("text")
+                            .HasColumnType("TEXT")
                             .HasColumnName("time_zone");
 
                         b1.Property<string>("Title")
                             .IsRequired()
-                            .HasColumnType("text")
+                            .HasColumnType("TEXT")
                             .HasColumnName("title");
 
                         b1.Property<string>("Welcome")
                             .IsRequired()
-                            .HasColumnType("text")
+                            .HasColumnType("TEXT")
                             .HasColumnName("welcome");
                     });
 
@@ -371,74 +366,74 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
-                b.Property<DateTimeOffset>("At")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("at");
 
                 b.Property<int?>("Confidence")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("certainty");
 
                 b.Property<string>("ContentHash")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("content_hash");
 
                 b.Property<int>("Hints")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("hints");
 
                 b.Property<int?>("Index")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("place");
 
                 b.Property<bool>("MovesSchedule")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("moves_schedule");
 
                 b.Property<string>("QuestionId")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("question_id");
 
                 b.Property<string>("Reread")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("reread");
 
                 b.Property<string>("Response")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("response");
 
                 b.Property<double>("Score")
-                    .HasColumnType("double precision")
+                    .HasColumnType("REAL")
                     .HasColumnName("score");
 
                 b.Property<long>("Seed")
-                    .HasColumnType("bigint")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("seed");
 
                 b.Property<Guid?>("SessionId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("session_id");
 
                 b.Property<int?>("TookMs")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("took_ms");
 
                 b.Property<int>("Try")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("try");
 
                 b.Property<Guid>("UserId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("user_id");
 
                 b.Property<string>("Verdict")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("verdict");
 
                 b.HasKey("Id")
@@ -461,57 +456,57 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.AuditEntryRow", b =>
             {
                 b.Property<Guid>("TeamId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("organization_id");
 
                 b.Property<Guid>("Id")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
                 b.Property<string>("Action")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("act");
 
                 b.Property<int?>("Affected")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("affected");
 
                 b.Property<string>("After")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("after");
 
                 b.Property<Guid?>("AssessmentId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("assessment_id");
 
-                b.Property<DateTimeOffset>("At")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("at");
 
                 b.Property<string>("Before")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("before");
 
                 b.Property<Guid>("By")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("by");
 
                 b.Property<int?>("CandidateNumber")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("candidate_number");
 
                 b.Property<string>("Detail")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("detail");
 
                 b.Property<string>("Reason")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("reason");
 
                 b.Property<Guid>("Subject")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("subject");
 
                 b.HasKey("TeamId", "Id")
@@ -529,24 +524,24 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.CandidateInterviewRow", b =>
             {
                 b.Property<Guid>("CandidateId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("candidate_id");
 
                 b.Property<Guid>("SessionId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("session_id");
 
                 b.Property<Guid>("InterviewerId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("interviewer_id");
 
                 b.Property<string>("Notes")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("notes");
 
                 b.Property<string>("OpenerMarks")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("opener_marks");
 
                 b.HasKey("CandidateId", "SessionId")
@@ -562,11 +557,11 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.CandidateLinkRow", b =>
             {
                 b.Property<Guid>("CandidateId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("candidate_id");
 
                 b.Property<Guid>("PersonId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("person_id");
 
                 b.HasKey("CandidateId")
@@ -582,148 +577,148 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
                 b.Property<Guid>("AssessmentId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("assessment_id");
 
                 b.Property<bool>("AwaitsReminder")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("awaits_reminder");
 
                 b.Property<Guid?>("BrowserId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("browser_id");
 
-                b.Property<DateTimeOffset?>("Deadline")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long?>("Deadline")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("deadline");
 
                 b.Property<string>("Decision")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("decision");
 
                 b.Property<string>("DecisionEmailState")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("decision_email_state");
 
                 b.Property<string>("DecisionMessage")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("decision_message");
 
-                b.Property<DateTimeOffset?>("DecisionSentAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long?>("DecisionSentAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("decision_sent_at");
 
-                b.Property<DateTimeOffset?>("DeletionAskedAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long?>("DeletionAskedAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("deletion_asked_at");
 
                 b.Property<string>("DismissedDecision")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("dismissed_decision");
 
                 b.Property<string>("Email")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("email");
 
                 b.Property<string>("EmailState")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("email_state");
 
                 b.Property<string>("ExternalId")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("external_id");
 
                 b.Property<int>("ExtraMinutes")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("extra_minutes");
 
                 b.Property<bool>("HasAnsweredGroups")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("has_answered_groups");
 
                 b.Property<bool>("HasSharedEmail")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("has_shared_email");
 
                 b.Property<bool>("IsColleague")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("is_colleague");
 
                 b.Property<bool>("IsEmailProven")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("is_email_proven");
 
                 b.Property<bool>("IsFinished")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("is_finished");
 
                 b.Property<bool>("IsFromOpenLink")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("is_from_open_link");
 
                 b.Property<string>("KeyHash")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("key_hash");
 
                 b.Property<Guid?>("LearnerId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("learner_id");
 
                 b.Property<byte[]>("LockedKey")
-                    .HasColumnType("bytea")
+                    .HasColumnType("BLOB")
                     .HasColumnName("locked_key");
 
                 b.Property<string>("Name")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("name");
 
                 b.Property<string>("NotifiedGroup")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("told_group");
 
                 b.Property<string>("NotifiedResult")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("told_result");
 
                 b.Property<int>("Number")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("number");
 
                 b.Property<string>("Openers")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("openers");
 
                 b.Property<int?>("PublishedStatus")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("published_status");
 
                 b.Property<int?>("ReopenedMinutes")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("reopened_minutes");
 
-                b.Property<DateTimeOffset?>("ResultDueAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long?>("ResultDueAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("result_due_at");
 
                 b.Property<string>("SentDecision")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("sent_decision");
 
                 b.Property<Guid?>("SessionId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("session_id");
 
                 b.Property<string>("Tracker")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("tracker");
 
                 b.Property<string>("TrackerAddress")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("tracker_address");
 
                 b.HasKey("Id")
@@ -760,20 +755,20 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.ChosenModelRow", b =>
             {
                 b.Property<Guid>("UserId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("user_id");
 
                 b.Property<string>("Address")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("address");
 
                 b.Property<string>("EncryptedKey")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("encrypted_key");
 
                 b.Property<string>("Model")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("model");
 
                 b.HasKey("UserId")
@@ -785,29 +780,29 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.ContentRow", b =>
             {
                 b.Property<string>("Hash")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("hash");
 
                 b.Property<string>("PreviousRevisedSource")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("previous_revised_source");
 
                 b.Property<string>("QuestionId")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("question_id");
 
                 b.Property<int>("ReaderVersion")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("reader_version");
 
                 b.Property<string>("RevisedSource")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("revised_source");
 
                 b.Property<string>("Source")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("source");
 
                 b.HasKey("Hash")
@@ -826,25 +821,25 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.CorrectionRow", b =>
             {
                 b.Property<Guid>("AssessmentId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("assessment_id");
 
                 b.Property<string>("ContentHash")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("content_hash");
 
                 b.Property<string>("CorrectedHash")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("corrected_hash");
 
                 b.Property<string>("Entries")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("entries");
 
                 b.Property<string>("QuestionId")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("question_id");
 
                 b.HasKey("AssessmentId", "ContentHash")
@@ -857,11 +852,11 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
-                b.Property<DateTimeOffset>("CreatedAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("CreatedAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("created_at");
 
                 b.HasKey("Id")
@@ -873,33 +868,33 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.DecisionRow", b =>
             {
                 b.Property<Guid>("CandidateId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("candidate_id");
 
                 b.Property<Guid>("Id")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
-                b.Property<DateTimeOffset>("At")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("at");
 
                 b.Property<Guid>("By")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("by");
 
                 b.Property<string>("Decision")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("decision");
 
                 b.Property<bool>("IsStageKnown")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("is_round_known");
 
                 b.Property<string>("Reason")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("reason");
 
                 b.HasKey("CandidateId", "Id")
@@ -912,24 +907,24 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
-                b.Property<DateTimeOffset>("At")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("at");
 
                 b.Property<string>("Item")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("item");
 
                 b.Property<string>("Kind")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("kind");
 
                 b.Property<Guid>("Subject")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("subject");
 
                 b.HasKey("Id")
@@ -945,41 +940,41 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
                 b.Property<string>("Body")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("body");
 
-                b.Property<DateTimeOffset>("CreatedAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("CreatedAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("created_at");
 
-                b.Property<DateTimeOffset?>("DeliveredAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long?>("DeliveredAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("delivered_at");
 
-                b.Property<DateTimeOffset?>("DueAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long?>("DueAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("due_at");
 
                 b.Property<string>("Event")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("event");
 
                 b.Property<string>("Outcome")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("outcome");
 
                 b.Property<int>("Tries")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("tries");
 
                 b.Property<Guid>("WebhookId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("webhook_id");
 
                 b.HasKey("Id")
@@ -998,24 +993,24 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.DraftRow", b =>
             {
                 b.Property<Guid>("UserId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("user_id");
 
                 b.Property<string>("Name")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("name");
 
-                b.Property<DateTimeOffset>("ChangedAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("ChangedAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("changed_at");
 
                 b.Property<int>("Number")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("number");
 
                 b.Property<string>("Text")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("text");
 
                 b.HasKey("UserId", "Name")
@@ -1031,44 +1026,44 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
                 b.Property<Guid?>("AccountId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("account_id");
 
                 b.Property<Guid?>("CandidateId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("candidate_id");
 
                 b.Property<string>("Details")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("details");
 
-                b.Property<DateTimeOffset>("DueAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("DueAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("due_at");
 
-                b.Property<DateTimeOffset>("ExpiresAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("ExpiresAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("expires_at");
 
                 b.Property<Guid?>("InterviewId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("interview_id");
 
                 b.Property<string>("Later")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("later");
 
                 b.Property<byte[]>("Locked")
                     .IsRequired()
-                    .HasColumnType("bytea")
+                    .HasColumnType("BLOB")
                     .HasColumnName("locked");
 
                 b.Property<int>("Tries")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("tries");
 
                 b.HasKey("Id")
@@ -1089,23 +1084,23 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.EstimateRow", b =>
             {
                 b.Property<Guid>("AssessmentId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("assessment_id");
 
                 b.Property<Guid>("MemberId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("member_id");
 
                 b.Property<int>("Slot")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("slot");
 
                 b.Property<int>("Estimate")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("estimate");
 
                 b.Property<bool>("FollowsScores")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("follows_scores");
 
                 b.HasKey("AssessmentId", "MemberId", "Slot")
@@ -1117,24 +1112,24 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.EvidenceRow", b =>
             {
                 b.Property<Guid>("CandidateId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("candidate_id");
 
                 b.Property<Guid>("Id")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
-                b.Property<DateTimeOffset>("At")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("at");
 
                 b.Property<string>("Kind")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("kind");
 
                 b.Property<int>("Size")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("size");
 
                 b.HasKey("CandidateId", "Id")
@@ -1146,15 +1141,15 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.GraderRow", b =>
             {
                 b.Property<Guid>("AssessmentId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("assessment_id");
 
                 b.Property<Guid>("MemberId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("member_id");
 
                 b.Property<bool>("IsGrader")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("marks");
 
                 b.HasKey("AssessmentId", "MemberId")
@@ -1166,19 +1161,19 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.GroupCountRow", b =>
             {
                 b.Property<Guid>("AssessmentId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("assessment_id");
 
                 b.Property<bool>("IsAdvanced")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("is_advanced");
 
                 b.Property<string>("Name")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("name");
 
                 b.Property<int>("Count")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("count");
 
                 b.HasKey("AssessmentId", "IsAdvanced", "Name")
@@ -1191,11 +1186,11 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
-                b.Property<DateTimeOffset>("At")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("at");
 
                 b.HasKey("Id")
@@ -1207,16 +1202,16 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.InterviewBoardRow", b =>
             {
                 b.Property<Guid>("InterviewId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("interview_id");
 
                 b.Property<string>("Drawing")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("drawing");
 
                 b.Property<int>("Number")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("number");
 
                 b.HasKey("InterviewId")
@@ -1228,29 +1223,29 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.InterviewDecisionRow", b =>
             {
                 b.Property<Guid>("InterviewId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("interview_id");
 
                 b.Property<Guid>("Id")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
-                b.Property<DateTimeOffset>("At")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("at");
 
                 b.Property<Guid>("By")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("by");
 
                 b.Property<string>("Decision")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("decision");
 
                 b.Property<string>("Reason")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("reason");
 
                 b.HasKey("InterviewId", "Id")
@@ -1263,26 +1258,26 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
                 b.Property<string>("Domain")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("domain");
 
                 b.Property<string>("Provider")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("provider");
 
                 b.Property<string>("Role")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("role");
 
                 b.Property<Guid>("TeamId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("organization_id");
 
                 b.HasKey("Id")
@@ -1302,100 +1297,106 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
-                b.Property<DateTimeOffset?>("CanceledAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long?>("CanceledAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("canceled_at");
 
                 b.Property<Guid>("CandidateId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("candidate_id");
 
-                b.Property<DateTimeOffset>("CreatedAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("CreatedAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("created_at");
 
                 b.Property<Guid?>("CreatedBy")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("created_by");
 
                 b.Property<string>("Decision")
                     .IsRequired()
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasDefaultValue("Open")
                     .HasColumnName("decision");
 
                 b.Property<string>("DecisionEmailState")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("decision_email_state");
 
                 b.Property<string>("DecisionMessage")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("decision_message");
 
-                b.Property<DateTimeOffset?>("DecisionSentAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long?>("DecisionSentAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("decision_sent_at");
 
                 b.Property<string>("DismissedDecision")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("dismissed_decision");
 
-                b.Property<DateTimeOffset?>("EndedAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long?>("EndedAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("ended_at");
 
                 b.Property<string>("FrozenReport")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("frozen_report");
 
                 b.Property<bool>("HasLegacyDecision")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("has_legacy_decision");
 
                 b.Property<string>("Items")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("items");
 
                 b.Property<string>("Key")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("key");
 
+                b.Property<bool>("PlaysRun")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("INTEGER")
+                    .HasDefaultValue(false)
+                    .HasColumnName("plays_run");
+
                 b.Property<string>("SentDecision")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("sent_decision");
 
                 b.Property<Guid>("SetId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("set_id");
 
-                b.Property<DateTimeOffset?>("ShownAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long?>("ShownAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("shown_at");
 
                 b.Property<int?>("ShownIndex")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("shown_place");
 
                 b.Property<bool>("ShowsBoard")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("shows_board");
 
                 b.Property<bool>("ShowsWidget")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("shows_widget");
 
-                b.Property<DateTimeOffset?>("StartedAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long?>("StartedAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("started_at");
 
                 b.Property<int>("Version")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("version");
 
                 b.HasKey("Id")
@@ -1418,58 +1419,58 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
-                b.Property<DateTimeOffset>("AnswerBy")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("AnswerBy")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("answer_by");
 
                 b.Property<string>("CallKey")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("call_key");
 
-                b.Property<DateTimeOffset?>("EndedAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long?>("EndedAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("ended_at");
 
                 b.Property<bool>("HasBegun")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("has_begun");
 
                 b.Property<string>("Kind")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("kind");
 
                 b.Property<string>("Link")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("link");
 
                 b.Property<int>("Minutes")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("minutes");
 
                 b.Property<int>("Moves")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("moves");
 
                 b.Property<int>("Sessions")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("rounds");
 
-                b.Property<DateTimeOffset>("StartsAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("StartsAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("starts_at");
 
                 b.Property<string>("State")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("state");
 
-                b.Property<DateTimeOffset?>("WaitsSince")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long?>("WaitsSince")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("waits_since");
 
                 b.HasKey("Id")
@@ -1484,116 +1485,116 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.MatchSeatRow", b =>
             {
                 b.Property<Guid>("MatchId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("match_id");
 
                 b.Property<Guid>("UserId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("user_id");
 
-                b.Property<DateTimeOffset?>("ArrivedAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long?>("ArrivedAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("arrived_at");
 
                 b.Property<bool>("AsksFirst")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("asks_first");
 
                 b.Property<string>("Excuse")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("excuse");
 
                 b.Property<string>("Feedback")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("feedback");
 
-                b.Property<DateTimeOffset?>("FeedbackDueAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long?>("FeedbackDueAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("feedback_due_at");
 
-                b.Property<DateTimeOffset?>("FeedbackShownAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long?>("FeedbackShownAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("feedback_shown_at");
 
                 b.Property<bool>("HasAgreed")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("has_agreed");
 
                 b.Property<bool>("HasEnded")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("has_ended");
 
                 b.Property<bool>("HasSentFeedback")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("has_sent_feedback");
 
                 b.Property<bool?>("IsKept")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("is_kept");
 
                 b.Property<bool>("IsNeverAgain")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("is_never_again");
 
                 b.Property<bool>("IsReminded")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("is_reminded");
 
                 b.Property<bool>("IsReportUnread")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("is_report_unread");
 
                 b.Property<bool>("IsUnaware")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("is_unaware");
 
                 b.Property<string>("Level")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("level");
 
                 b.Property<string>("Mock")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("mock");
 
                 b.Property<bool>("MustConfirm")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("must_confirm");
 
                 b.Property<string>("News")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("news");
 
                 b.Property<string>("Note")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("note");
 
                 b.Property<bool>("OwesInterview")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("owes_interview");
 
-                b.Property<DateTimeOffset?>("RemindAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long?>("RemindAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("remind_at");
 
                 b.Property<string>("Report")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("report");
 
                 b.Property<string>("ReportText")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("report_text");
 
-                b.Property<DateTimeOffset?>("SeenAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long?>("SeenAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("seen_at");
 
                 b.Property<Guid?>("SessionId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("round_id");
 
                 b.Property<bool>("WasLooking")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("was_looking");
 
                 b.HasKey("MatchId", "UserId")
@@ -1621,25 +1622,25 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
-                b.Property<DateTimeOffset>("ExpiresAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("ExpiresAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("expires_at");
 
                 b.Property<string>("KeyHash")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("key_hash");
 
                 b.Property<string>("Role")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("role");
 
                 b.Property<Guid>("TeamId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("organization_id");
 
                 b.HasKey("Id")
@@ -1658,32 +1659,32 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.MemberRow", b =>
             {
                 b.Property<Guid>("TeamId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("organization_id");
 
                 b.Property<Guid>("UserId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("user_id");
 
                 b.Property<string>("Assessments")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("assessments");
 
-                b.Property<DateTimeOffset>("JoinedAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("JoinedAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("joined_at");
 
-                b.Property<DateTimeOffset?>("NotifiedAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long?>("NotifiedAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("told_at");
 
                 b.Property<string>("Role")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("role");
 
                 b.Property<int?>("Wanted")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("wanted");
 
                 b.HasKey("TeamId", "UserId")
@@ -1698,30 +1699,30 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.MockEventRow", b =>
             {
                 b.Property<Guid>("SessionId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("session_id");
 
                 b.Property<int>("Number")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("number");
 
-                b.Property<DateTimeOffset>("At")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("at");
 
                 b.Property<string>("By")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("by");
 
                 b.Property<string>("Kind")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("kind");
 
                 b.Property<string>("Text")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("text");
 
                 b.HasKey("SessionId", "Number")
@@ -1733,24 +1734,24 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.MockPaperRow", b =>
             {
                 b.Property<Guid>("SessionId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("session_id");
 
                 b.Property<string>("Paper")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("paper");
 
                 b.Property<string>("LateText")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("late_text");
 
                 b.Property<int>("Number")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("number");
 
                 b.Property<string>("Text")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("text");
 
                 b.HasKey("SessionId", "Paper")
@@ -1763,65 +1764,65 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
                 b.Property<Guid?>("CandidateId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("candidate_id");
 
                 b.Property<string>("ContentHash")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("content_hash");
 
-                b.Property<DateTimeOffset>("CreatedAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("CreatedAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("created_at");
 
                 b.Property<string>("FrozenReport")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("frozen_report");
 
                 b.Property<Guid?>("InterviewerId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("interviewer_id");
 
                 b.Property<string>("InviteKey")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("invite_key");
 
                 b.Property<bool>("IsAssessed")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("is_assessed");
 
                 b.Property<int>("LastChange")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("last_change");
 
                 b.Property<string>("Level")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("level");
 
                 b.Property<Guid?>("MatchId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("match_id");
 
                 b.Property<int>("Minutes")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("minutes");
 
                 b.Property<string>("Mock")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("mock");
 
-                b.Property<DateTimeOffset?>("ScheduledFor")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long?>("ScheduledFor")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("scheduled_for");
 
                 b.Property<string>("ShareKey")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("share_key");
 
                 b.HasKey("Id")
@@ -1847,24 +1848,24 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.MockVersionRow", b =>
             {
                 b.Property<Guid>("SessionId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("session_id");
 
                 b.Property<string>("Paper")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("paper");
 
                 b.Property<int>("Number")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("number");
 
                 b.Property<string>("Text")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("text");
 
-                b.Property<DateTimeOffset>("Until")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("Until")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("until");
 
                 b.HasKey("SessionId", "Paper", "Number")
@@ -1877,29 +1878,29 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
                 b.Property<string>("Figures")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("figures");
 
                 b.Property<string>("Name")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("name");
 
-                b.Property<DateTimeOffset>("SeenAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("SeenAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("seen_at");
 
                 b.Property<bool>("TracksAnswerRevisions")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("tracks_answer_revisions");
 
                 b.Property<bool>("TracksLearnerRevisions")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("tracks_learner_revisions");
 
                 b.HasKey("Id")
@@ -1911,27 +1912,27 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.NoticeRow", b =>
             {
                 b.Property<Guid>("TeamId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("organization_id");
 
                 b.Property<Guid>("UserId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("user_id");
 
                 b.Property<Guid>("Id")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
-                b.Property<DateTimeOffset>("DueAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("DueAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("due_at");
 
                 b.Property<int>("Kind")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("kind");
 
                 b.Property<Guid>("Subject")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("subject");
 
                 b.HasKey("TeamId", "UserId", "Id")
@@ -1947,26 +1948,26 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
                 b.Property<byte[]>("Bytes")
                     .IsRequired()
-                    .HasColumnType("bytea")
+                    .HasColumnType("BLOB")
                     .HasColumnName("bytes");
 
                 b.Property<string>("Name")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("name");
 
                 b.Property<Guid>("OwnerId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("owner_id");
 
                 b.Property<string>("OwnerKind")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("owner_kind");
 
                 b.HasKey("Id")
@@ -1982,42 +1983,42 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
-                b.Property<DateTimeOffset>("ChangedAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("ChangedAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("changed_at");
 
                 b.Property<string>("ContentHash")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("content_hash");
 
                 b.Property<string>("IncompleteSource")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("incomplete_source");
 
                 b.Property<string>("OptionIds")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("option_ids");
 
                 b.Property<Guid>("OwnerId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("owner_id");
 
                 b.Property<string>("OwnerKind")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("owner_kind");
 
                 b.Property<string>("Source")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("source");
 
                 b.Property<string>("State")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("state");
 
                 b.HasKey("Id")
@@ -2032,15 +2033,15 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.PanelMemberRow", b =>
             {
                 b.Property<Guid>("InterviewId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("interview_id");
 
                 b.Property<Guid>("MemberId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("member_id");
 
-                b.Property<DateTimeOffset>("AddedAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("AddedAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("added_at");
 
                 b.HasKey("InterviewId", "MemberId")
@@ -2055,81 +2056,81 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.PartnerRow", b =>
             {
                 b.Property<Guid>("UserId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("user_id");
 
-                b.Property<DateTimeOffset>("ActiveUntil")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("ActiveUntil")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("active_until");
 
-                b.Property<DateTimeOffset>("AskedAroundAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("AskedAroundAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("asked_around_at");
 
-                b.Property<DateTimeOffset>("AskedAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("AskedAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("asked_at");
 
                 b.Property<string>("CalendarKey")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("calendar_key");
 
                 b.Property<string>("Hours")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("hours");
 
-                b.Property<DateTimeOffset>("InLineSince")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("InLineSince")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("in_line_since");
 
-                b.Property<DateTimeOffset>("InLineUntil")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("InLineUntil")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("in_line_until");
 
                 b.Property<bool>("IsAdult")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("is_adult");
 
                 b.Property<bool>("IsLooking")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("is_looking");
 
                 b.Property<int>("Languages")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("languages");
 
                 b.Property<string>("Level")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("level");
 
                 b.Property<string>("Name")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("name");
 
                 b.Property<bool>("TakesQuestions")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("takes_questions");
 
                 b.Property<string>("TimeZone")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("time_zone");
 
                 b.Property<string>("Turns")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("turns");
 
-                b.Property<DateTimeOffset?>("WaitsSince")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long?>("WaitsSince")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("waits_since");
 
                 b.Property<string>("Wish")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("wish");
 
                 b.HasKey("UserId")
@@ -2152,30 +2153,30 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
-                b.Property<DateTimeOffset>("At")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("at");
 
-                b.Property<DateTimeOffset?>("ClosedAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long?>("ClosedAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("closed_at");
 
                 b.Property<string>("Item")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("item");
 
                 b.Property<string>("Kind")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("kind");
 
                 b.Property<string>("Text")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("text");
 
                 b.HasKey("Id")
@@ -2190,19 +2191,19 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.QuestionRatingRow", b =>
             {
                 b.Property<string>("QuestionId")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("question_id");
 
                 b.Property<double>("Deviation")
-                    .HasColumnType("double precision")
+                    .HasColumnType("REAL")
                     .HasColumnName("deviation");
 
                 b.Property<double>("Value")
-                    .HasColumnType("double precision")
+                    .HasColumnType("REAL")
                     .HasColumnName("value");
 
                 b.Property<double>("Volatility")
-                    .HasColumnType("double precision")
+                    .HasColumnType("REAL")
                     .HasColumnName("volatility");
 
                 b.HasKey("QuestionId")
@@ -2215,49 +2216,49 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
                 b.Property<string>("AdvanceMessage")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("advance_message");
 
-                b.Property<DateTimeOffset>("ChangedAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("ChangedAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("changed_at");
 
                 b.Property<Guid?>("ChangedBy")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("changed_by");
 
                 b.Property<string>("DeclineMessage")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("decline_message");
 
                 b.Property<string>("Draft")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("draft");
 
                 b.Property<bool>("IsArchived")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("is_archived");
 
                 b.Property<bool>("IsInReview")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("is_in_review");
 
                 b.Property<string>("RequestedUpdate")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("requested_update");
 
                 b.Property<Guid>("TeamId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("organization_id");
 
                 b.Property<string>("Title")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("title");
 
                 b.HasKey("Id")
@@ -2273,20 +2274,20 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
                 b.Property<Guid>("AssessmentId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("assessment_id");
 
-                b.Property<DateTimeOffset>("ExpiresAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("ExpiresAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("expires_at");
 
                 b.Property<string>("KeyHash")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("key_hash");
 
                 b.HasKey("Id")
@@ -2305,25 +2306,25 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.ReviewRow", b =>
             {
                 b.Property<Guid>("CandidateId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("candidate_id");
 
                 b.Property<Guid>("ReviewerId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("reviewer_id");
 
-                b.Property<DateTimeOffset>("At")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("at");
 
                 b.Property<string>("Comment")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("comment");
 
                 b.Property<string>("Grades")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("marks");
 
                 b.HasKey("CandidateId", "ReviewerId")
@@ -2338,27 +2339,27 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.SavedItemRow", b =>
             {
                 b.Property<Guid>("UserId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("user_id");
 
                 b.Property<string>("Item")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("item");
 
-                b.Property<DateTimeOffset>("ChangedAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("ChangedAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("changed_at");
 
                 b.Property<bool>("IsBookmarked")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("is_bookmarked");
 
                 b.Property<bool>("IsRead")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("is_read");
 
                 b.Property<string>("Note")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("note");
 
                 b.HasKey("UserId", "Item")
@@ -2370,31 +2371,31 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.ScorecardRow", b =>
             {
                 b.Property<Guid>("InterviewId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("interview_id");
 
                 b.Property<Guid>("MemberId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("member_id");
 
-                b.Property<DateTimeOffset?>("AmendedAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long?>("AmendedAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("amended_at");
 
                 b.Property<int>("AmendmentCount")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("amendment_count");
 
-                b.Property<DateTimeOffset>("At")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("at");
 
                 b.Property<string>("Content")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("content");
 
                 b.Property<int?>("FirstRecommendation")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("first_recommendation");
 
                 b.HasKey("InterviewId", "MemberId")
@@ -2406,75 +2407,75 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.SessionItemRow", b =>
             {
                 b.Property<Guid>("SessionId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("session_id");
 
                 b.Property<int>("Index")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("place");
 
                 b.Property<string>("ContentHash")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("content_hash");
 
                 b.Property<string>("Draft")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("draft");
 
                 b.Property<int?>("DraftLateSeconds")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("draft_late_seconds");
 
                 b.Property<int>("DraftNumber")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("draft_number");
 
                 b.Property<string>("FailedCode")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("failed_code");
 
                 b.Property<int>("Hints")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("hints");
 
                 b.Property<bool>("IsFlagged")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("is_flagged");
 
                 b.Property<bool>("IsShown")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("is_shown");
 
                 b.Property<string>("PassingCode")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("passing_code");
 
                 b.Property<string>("QuestionId")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("question_id");
 
                 b.Property<string>("Reason")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("reason");
 
                 b.Property<string>("Section")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("section");
 
                 b.Property<string>("SectionTitle")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("section_title");
 
                 b.Property<long>("Seed")
-                    .HasColumnType("bigint")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("seed");
 
                 b.Property<int?>("SetRow")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("set_row");
 
                 b.HasKey("SessionId", "Index")
@@ -2487,58 +2488,58 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
                 b.Property<bool>("AsksConfidence")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("asks_certainty");
 
                 b.Property<string>("CompensatedOutages")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("compensated_outages");
 
-                b.Property<DateTimeOffset?>("Deadline")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long?>("Deadline")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("deadline");
 
-                b.Property<DateTimeOffset?>("FinishedAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long?>("FinishedAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("finished_at");
 
                 b.Property<string>("Mode")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("mode");
 
                 b.Property<int>("PausedSeconds")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("paused_seconds");
 
                 b.Property<int>("Position")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("position");
 
                 b.Property<string>("Quiz")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("quiz");
 
-                b.Property<DateTimeOffset>("StartedAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("StartedAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("started_at");
 
                 b.Property<string>("Title")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("title");
 
                 b.Property<Guid>("UserId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("user_id");
 
                 b.Property<string>("Wishes")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("wishes");
 
                 b.HasKey("Id")
@@ -2570,20 +2571,20 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.SetVersionRow", b =>
             {
                 b.Property<Guid>("SetId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("set_id");
 
                 b.Property<int>("Number")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("number");
 
                 b.Property<string>("Frozen")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("frozen");
 
-                b.Property<DateTimeOffset>("PublishedAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("PublishedAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("published_at");
 
                 b.HasKey("SetId", "Number")
@@ -2595,15 +2596,15 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.SettingsRow", b =>
             {
                 b.Property<Guid>("UserId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("user_id");
 
-                b.Property<DateTimeOffset>("RemindedAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("RemindedAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("reminded_at");
 
                 b.Property<string>("Zones")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("zones");
 
                 b.ComplexProperty(typeof(Dictionary<string, object>), "Settings", "Interview.Data.Model.SettingsRow.Settings#LearnerSettings", b1 =>
@@ -2611,45 +2612,45 @@ partial class Format10
                         b1.IsRequired();
 
                         b1.Property<bool>("AsksConfidence")
-                            .HasColumnType("boolean")
+                            .HasColumnType("INTEGER")
                             .HasColumnName("asks_certainty");
 
                         b1.Property<int>("DailyQuestions")
-                            .HasColumnType("integer")
+                            .HasColumnType("INTEGER")
                             .HasColumnName("daily_questions");
 
                         b1.Property<double>("DesiredRetention")
-                            .HasColumnType("double precision")
+                            .HasColumnType("REAL")
                             .HasColumnName("desired_retention");
 
                         b1.Property<bool>("EmailsReviews")
-                            .HasColumnType("boolean")
+                            .HasColumnType("INTEGER")
                             .HasColumnName("emails_reviews");
 
                         b1.Property<bool>("IgnoresSingleKeys")
-                            .HasColumnType("boolean")
+                            .HasColumnType("INTEGER")
                             .HasColumnName("ignores_single_keys");
 
                         b1.Property<DateOnly?>("InterviewOn")
-                            .HasColumnType("date")
+                            .HasColumnType("TEXT")
                             .HasColumnName("interview_on");
 
                         b1.Property<string>("Level")
-                            .HasColumnType("text")
+                            .HasColumnType("TEXT")
                             .HasColumnName("level");
 
                         b1.Property<string>("Motion")
                             .IsRequired()
-                            .HasColumnType("text")
+                            .HasColumnType("TEXT")
                             .HasColumnName("motion");
 
                         b1.Property<string>("Theme")
                             .IsRequired()
-                            .HasColumnType("text")
+                            .HasColumnType("TEXT")
                             .HasColumnName("theme");
 
                         b1.Property<string>("TimeZone")
-                            .HasColumnType("text")
+                            .HasColumnType("TEXT")
                             .HasColumnName("time_zone");
                     });
 
@@ -2667,45 +2668,45 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
                 b.Property<string>("Answers")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("answers");
 
-                b.Property<DateTimeOffset>("ChangedAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("ChangedAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("changed_at");
 
                 b.Property<string>("Drill")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("curveball");
 
                 b.Property<DateOnly?>("FinishedOn")
-                    .HasColumnType("date")
+                    .HasColumnType("TEXT")
                     .HasColumnName("finished_on");
 
                 b.Property<int>("Number")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("number");
 
                 b.Property<string>("Report")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("report");
 
                 b.Property<string>("Topic")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("topic");
 
                 b.Property<Guid>("UserId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("user_id");
 
                 b.Property<int>("Version")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("version");
 
                 b.HasKey("Id")
@@ -2721,37 +2722,37 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
                 b.Property<Guid>("AccountId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("account_id");
 
-                b.Property<DateTimeOffset>("At")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("at");
 
                 b.Property<string>("Browser")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("browser");
 
                 b.Property<string>("Domain")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("domain");
 
                 b.Property<string>("Provider")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("provider");
 
-                b.Property<DateTimeOffset>("SeenAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("SeenAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("seen_at");
 
                 b.Property<string>("Stamp")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("stamp");
 
                 b.HasKey("Id")
@@ -2766,55 +2767,55 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.StudyPlanRow", b =>
             {
                 b.Property<Guid>("UserId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("user_id");
 
                 b.Property<string>("CalendarKey")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("calendar_key");
 
                 b.Property<DateOnly>("First")
-                    .HasColumnType("date")
+                    .HasColumnType("TEXT")
                     .HasColumnName("first");
 
                 b.Property<Guid>("Id")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
                 b.Property<bool>("IsStopped")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("is_stopped");
 
                 b.Property<int?>("Minutes")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("minutes");
 
                 b.Property<string>("Plan")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("plan");
 
-                b.Property<DateTimeOffset>("StartedAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("StartedAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("started_at");
 
                 b.Property<string>("Ticks")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("ticks");
 
                 b.Property<string>("TimeZone")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("time_zone");
 
                 b.Property<DateOnly?>("Until")
-                    .HasColumnType("date")
+                    .HasColumnType("TEXT")
                     .HasColumnName("until");
 
                 b.Property<int>("Week")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("week");
 
                 b.HasKey("UserId")
@@ -2831,63 +2832,63 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
-                b.Property<DateTimeOffset>("At")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("at");
 
                 b.Property<bool>("Counts")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("counts");
 
                 b.Property<DateOnly>("Day")
-                    .HasColumnType("date")
+                    .HasColumnType("TEXT")
                     .HasColumnName("day");
 
                 b.Property<string>("Events")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("events");
 
                 b.Property<bool?>("Held")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("held");
 
                 b.Property<int>("Number")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("number");
 
                 b.Property<int>("Points")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("points");
 
                 b.Property<int?>("Said")
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("said");
 
                 b.Property<string>("Script")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("script");
 
                 b.Property<string>("Situation")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("situation");
 
                 b.Property<string>("Topic")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("topic");
 
                 b.Property<Guid>("UserId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("user_id");
 
                 b.Property<bool>("WasRun")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("was_run");
 
                 b.HasKey("Id")
@@ -2902,42 +2903,42 @@ partial class Format10
         modelBuilder.Entity("Interview.Data.Model.TeamQuestionEventRow", b =>
             {
                 b.Property<Guid>("QuestionId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("item_id");
 
                 b.Property<Guid>("Id")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
-                b.Property<DateTimeOffset>("At")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("at");
 
                 b.Property<Guid>("By")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("by");
 
                 b.Property<string>("Comment")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("comment");
 
                 b.Property<string>("ContentHash")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("content_hash");
 
                 b.Property<string>("Source")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("source");
 
                 b.Property<string>("Step")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("step");
 
                 b.Property<Guid>("TeamId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("organization_id");
 
                 b.HasKey("QuestionId", "Id")
@@ -2950,28 +2951,28 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
-                b.Property<DateTimeOffset>("CreatedAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("CreatedAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("created_at");
 
                 b.Property<bool>("LacksReservedQuestions")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("lacks_reserved_questions");
 
                 b.Property<string>("Name")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("name");
 
                 b.Property<bool>("ReviewsSets")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("reviews_sets");
 
                 b.Property<bool>("SkipsQuestionApproval")
-                    .HasColumnType("boolean")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("skips_question_approval");
 
                 b.HasKey("Id")
@@ -2984,24 +2985,24 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
                 b.Property<string>("Action")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("act");
 
-                b.Property<DateTimeOffset>("At")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("at");
 
                 b.Property<Guid?>("By")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("by");
 
                 b.Property<Guid>("Subject")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("subject");
 
                 b.HasKey("Id")
@@ -3017,19 +3018,19 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
                 b.Property<Guid?>("AnswerRevision")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("answer_revision");
 
-                b.Property<DateTimeOffset>("CreatedAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("CreatedAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("created_at");
 
                 b.Property<Guid?>("Revision")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("revision");
 
                 b.HasKey("Id")
@@ -3042,29 +3043,29 @@ partial class Format10
             {
                 b.Property<Guid>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("id");
 
                 b.Property<string>("Address")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("address");
 
-                b.Property<DateTimeOffset>("CreatedAt")
-                    .HasColumnType("timestamp with time zone")
+                b.Property<long>("CreatedAt")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("created_at");
 
                 b.Property<string>("Secret")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("secret");
 
                 b.Property<Guid>("TeamId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("organization_id");
 
                 b.Property<string>("Tracker")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("tracker");
 
                 b.HasKey("Id")
@@ -3078,21 +3079,19 @@ partial class Format10
 
         modelBuilder.Entity("Microsoft.AspNetCore.DataProtection.EntityFrameworkCore.DataProtectionKey", b =>
             {
-                var id = b.Property<int>("Id")
+                b.Property<int>("Id")
                     .ValueGeneratedOnAdd()
-                    .HasColumnType("integer")
+                    .HasColumnType("INTEGER")
                     .HasColumnName("id");
-
-                NpgsqlPropertyBuilderExtensions.UseIdentityByDefaultColumn(id);
 
                 b.Property<string>("FriendlyName")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("name");
 
                 b.Property<string>("Xml")
                     .IsRequired()
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("xml");
 
                 b.HasKey("Id")
@@ -3104,19 +3103,19 @@ partial class Format10
         modelBuilder.Entity("Microsoft.AspNetCore.Identity.IdentityUserLogin<System.Guid>", b =>
             {
                 b.Property<string>("LoginProvider")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("login_provider");
 
                 b.Property<string>("ProviderKey")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("provider_key");
 
                 b.Property<string>("ProviderDisplayName")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("provider_display_name");
 
                 b.Property<Guid>("UserId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("user_id");
 
                 b.HasKey("LoginProvider", "ProviderKey")
@@ -3131,11 +3130,11 @@ partial class Format10
         modelBuilder.Entity("Microsoft.AspNetCore.Identity.IdentityUserPasskey<System.Guid>", b =>
             {
                 b.Property<byte[]>("CredentialId")
-                    .HasColumnType("bytea")
+                    .HasColumnType("BLOB")
                     .HasColumnName("credential_id");
 
                 b.Property<Guid>("UserId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("user_id");
 
                 b.HasKey("CredentialId")
@@ -3150,19 +3149,19 @@ partial class Format10
         modelBuilder.Entity("Microsoft.AspNetCore.Identity.IdentityUserToken<System.Guid>", b =>
             {
                 b.Property<Guid>("UserId")
-                    .HasColumnType("uuid")
+                    .HasColumnType("TEXT")
                     .HasColumnName("user_id");
 
                 b.Property<string>("LoginProvider")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("login_provider");
 
                 b.Property<string>("Name")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("name");
 
                 b.Property<string>("Value")
-                    .HasColumnType("text")
+                    .HasColumnType("TEXT")
                     .HasColumnName("value");
 
                 b.HasKey("UserId", "LoginProvider", "Name")
@@ -3749,7 +3748,7 @@ partial class Format10
                         b1.Property<byte[]>("ClientDataJson")
                             .IsRequired();
 
-                        b1.Property<DateTimeOffset>("CreatedAt");
+                        b1.Property<long>("CreatedAt");
 
                         b1.Property<bool>("IsBackedUp");
 
@@ -3762,7 +3761,7 @@ partial class Format10
                         b1.Property<byte[]>("PublicKey")
                             .IsRequired();
 
-                        b1.Property<long>("SignCount");
+                        b1.Property<uint>("SignCount");
 
                         b1.PrimitiveCollection<string>("Transports");
 
@@ -3772,7 +3771,7 @@ partial class Format10
 
                         b1
                             .ToJson("data")
-                            .HasColumnType("jsonb");
+                            .HasColumnType("TEXT");
 
                         b1.WithOwner()
                             .HasForeignKey("IdentityUserPasskeyCredentialId");
