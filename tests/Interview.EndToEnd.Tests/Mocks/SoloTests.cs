@@ -44,6 +44,10 @@ public sealed class SoloTests(Chromium chromium, AppProcess app) : BrowserTest(c
         await clock.ClickAsync();
         await AssertStandsStill("^2[345]:");
 
+        await Page.ReloadAsync();
+        await Expect(Page.Locator("answer-clock button")).ToHaveAttributeAsync("aria-pressed", "true");
+        await AssertStandsStill("^2[345]:");
+
         async Task AssertStandsStill(string pattern)
         {
             var before = await clock.InnerTextAsync();

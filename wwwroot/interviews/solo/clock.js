@@ -1,7 +1,8 @@
 // @ts-check
 // <answer-clock> counts the seconds that are spent on answering. It stands still during feedback, in a hidden tab,
 // while the page waits for the server, and while it's closed. The browser keeps the count between answers, and each
-// answer stores it. The server has no clock of its own for a solo mock.
+// answer stores it. The server has no clock of its own for a solo mock. A pause lasts until it's ended or the step is
+// done, even if the page is reloaded.
 
 /** @param {number} seconds */
 const formatTime = (seconds) => `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
@@ -13,15 +14,19 @@ export class AnswerClock extends HTMLElement {
 
   get #storageKey() { return `answer-clock ${this.dataset.round}`; }
 
+  /** Holds the ID of the step that's paused. */
+  get #pauseKey() { return `${this.#storageKey} paused`; }
+
   connectedCallback() {
     this.#seconds = Math.max(Number(this.dataset.seconds), Number(localStorage.getItem(this.#storageKey)));
     if (this.#seconds === Number(this.dataset.seconds)) {
       localStorage.removeItem(this.#storageKey); // The server has caught up.
     }
 
+    this.#setPaused(this.hasAttribute("data-answering") && localStorage.getItem(this.#pauseKey) === this.dataset.step);
     this.#timer = setInterval(() => this.#tick(), 1000);
     this.addEventListener("click", () => {
-      this.#isPaused = !this.#isPaused;
+      this.#setPaused(!this.#isPaused);
       this.#show();
     });
     queueMicrotask(() => this.#show());
@@ -35,6 +40,16 @@ export class AnswerClock extends HTMLElement {
 
   /** The time since the last answer that the server stored. */
   get secondsOnStep() { return this.#seconds - Number(this.dataset.seconds); }
+
+  /** @param {boolean} isPaused */
+  #setPaused(isPaused) {
+    this.#isPaused = isPaused;
+    if (isPaused) {
+      localStorage.setItem(this.#pauseKey, this.dataset.step ?? "");
+    } else {
+      localStorage.removeItem(this.#pauseKey);
+    }
+  }
 
   #tick() {
     const isWaiting = document.querySelector(".reconnect[data-pending]") !== null; // set by waiting.js
