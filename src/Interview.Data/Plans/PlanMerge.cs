@@ -13,11 +13,11 @@ internal static class PlanMerge
     private const string InterviewVerb = "interview";
 
     /// <summary>
-    /// The first words of the entries that record work: the activities, and an interview's questions and outcome. All
-    /// other entries, such as days off and the end of a day, belong to one plan's schedule.
+    /// The first words of the entries that belong to one plan's schedule, such as its days off and the end of a day.
+    /// They would contradict the other plan. All other entries record work.
     /// </summary>
-    private static readonly ImmutableArray<string> WorkVerbs =
-        [.. Enum.GetNames<StudyActionKind>().Where(name => name != nameof(StudyActionKind.Ended)), "asked", "went"];
+    private static readonly ImmutableArray<string> ScheduleVerbs =
+        [InterviewVerb, "round", "paused", "less", "began", "started", "off", nameof(StudyActionKind.Ended)];
 
     /// <summary>
     /// Keeps the account's plan, unless only the visitor follows a plan that they made. The plan that stays gets the
@@ -45,7 +45,7 @@ internal static class PlanMerge
         var keepsAccountPlan = accountPlan is not null && !YieldsTo(accountPlan, visitorPlan, hasInterviewAhead);
         var kept = keepsAccountPlan ? accountPlan! : visitorPlan;
         var replaced = keepsAccountPlan ? visitorPlan : accountPlan;
-        var work = replaced?.Ticks.Where(entry => WorkVerbs.Contains(GetVerb(entry.Key))) ?? [];
+        var work = replaced?.Ticks.Where(entry => !ScheduleVerbs.Contains(GetVerb(entry.Key))) ?? [];
         var interviews = ListInterviews(accountPlan);
         if (!hasInterviewAhead)
         {
