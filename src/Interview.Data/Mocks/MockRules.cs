@@ -1,4 +1,5 @@
 using System.Globalization;
+using Interview.Data.Partners;
 using Interview.Mocks.Sessions;
 
 namespace Interview.Data.Mocks;
@@ -86,6 +87,7 @@ internal static class MockRules
         MockEventKind.Predicted => next.Text.Length <= MaxMessageLength + MaxPositionLength && HasPosition(next.Text),
         MockEventKind.Marked or MockEventKind.Repaired => next.Text.Length <= MaxNameLength && HasPosition(next.Text),
         MockEventKind.Swapped => Guid.TryParse(next.Text, out _),
+        MockEventKind.Paused => next.Text is "" or MatchSessions.AbsenceText,
         MockEventKind.Claimed => next.Text.Length is > 0 and <= MaxNameLength,
         MockEventKind.Judged or MockEventKind.Reviewed or MockEventKind.Planned or MockEventKind.Step =>
             next.Text.Length is > 0 and <= MaxDocumentLength,

@@ -161,7 +161,11 @@ public sealed class MatchRooms(MatchStore store)
         if (isPartnerPresent || hasJustDropped)
         {
             match.WaitsSince = isPartnerPresent ? null : context.Now;
-            await MatchSessions.SetClock(context, session, interviewer, runs: isPartnerPresent);
+            if (hasJustDropped || await MatchSessions.WasPausedForAbsence(context.Db, session))
+            {
+                await MatchSessions.SetClock(context, session, interviewer, runs: isPartnerPresent);
+            }
+
             await MatchSessions.NotifyRooms(context.Db, match);
         }
         else if (context.Now >= match.WaitsSince + Deadlines.ToReturn)

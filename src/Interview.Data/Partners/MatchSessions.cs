@@ -8,6 +8,9 @@ namespace Interview.Data.Partners;
 /// <summary>Manages a match's mock interviews: one for each participant who is interviewed.</summary>
 internal static class MatchSessions
 {
+    /// <summary>The text of a pause that the app makes because someone has left the room.</summary>
+    public const string AbsenceText = "away";
+
     /// <summary>What the app says when it becomes the interviewer: a cue and its text.</summary>
     private const string TakeoverRemark =
         "Talk: Your partner's gone.";
@@ -91,8 +94,21 @@ internal static class MatchSessions
     /// <summary>Pauses or resumes a session's clock, unless it's already in that state.</summary>
     public static Task SetClock(MatchContext context, MatchSession mockSession, Guid by, bool runs)
     {
-        var change = new NewMockEvent(MockRole.Interviewer, runs ? MockEventKind.Resumed : MockEventKind.Paused);
+        var change = runs
+            ? new NewMockEvent(MockRole.Interviewer, MockEventKind.Resumed)
+            : new NewMockEvent(MockRole.Interviewer, MockEventKind.Paused, AbsenceText);
         return MockEventStore.Add(context.Db, by, mockSession.Id, change, context.Now);
+    }
+
+    /// <summary>Determines whether the last pause was the app's, rather than the interviewer's own.</summary>
+    public static async Task<bool> WasPausedForAbsence(InterviewDb db, MatchSession mockSession)
+    {
+        var lastPause = await db.MockEvents
+            .Where(row => row.SessionId == mockSession.Id && row.Kind == MockEventKind.Paused)
+            .OrderByDescending(row => row.Number)
+            .Select(row => row.Text)
+            .FirstOrDefaultAsync();
+        return lastPause == AbsenceText;
     }
 
     /// <summary>

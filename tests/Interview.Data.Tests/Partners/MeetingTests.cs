@@ -91,6 +91,22 @@ public abstract class MeetingTests(Database database)
     }
 
     [Fact]
+    public async Task A_clock_that_the_interviewer_paused_stays_paused_when_a_partner_comes_back()
+    {
+        await using var club = await Open(database);
+        var (ana, ben, match) = await club.Pair();
+        club.AdvanceTo(Evening);
+        var session = await club.Start(ana, ben, match);
+        Assert.Equal(MockOutcome.Succeeded, await club.AddEvent(ana, session, MockEventKind.Paused));
+        club.AdvanceTo(Evening, 2);
+        await club.Rooms.RecordHeartbeat(ben, match, Cancel);
+
+        await club.Rooms.RecordHeartbeat(ana, match, Cancel);
+
+        Assert.True((await club.Session(ben, session))!.IsPaused);
+    }
+
+    [Fact]
     public async Task Who_leaves_before_their_turn_to_interview_goes_first_next_time()
     {
         await using var club = await Open(database);
