@@ -49,7 +49,10 @@ public sealed class QuizSessions(
     public Task<Guid?> FindRunning(Guid user, string quiz, CancellationToken cancel = default) =>
         _reader.FindRunning(user, quiz, cancel);
 
-    /// <summary>Lists all of a learner's running quizzes and exams, and their latest practice session.</summary>
+    /// <summary>
+    /// Lists all of a learner's running quizzes and exams. Of their practice, it lists the latest that they set up, and
+    /// the latest on a list of questions.
+    /// </summary>
     /// <returns>The timed sessions by deadline, and then the others, most recently answered or started first.</returns>
     public Task<ImmutableArray<Session>> ListRunning(Guid user, CancellationToken cancel = default) =>
         _reader.ListRunning(user, cancel);

@@ -21,21 +21,7 @@ internal sealed class SessionReader(
             return null;
         }
 
-        return new Session(
-            row.Id,
-            row.Quiz,
-            row.Title,
-            row.Mode,
-            row.AsksConfidence,
-            row.StartedAt,
-            row.Deadline,
-            row.EndedAt(time.GetNow()),
-            row.Position,
-            await LoadItems(db, row, questions, cancel))
-        {
-            Wishes = row.Wishes is { } options ? PracticeOptions.FromJson(options) : null,
-            Paused = TimeSpan.FromSeconds(row.PausedSeconds),
-        };
+        return ToSession(row, await LoadItems(db, row, questions, cancel));
     }
 
     /// <summary>Loads a session's items, in order, each with its tries.</summary>
@@ -74,35 +60,53 @@ internal sealed class SessionReader(
     /// <inheritdoc cref="QuizSessions.ListRunning"/>
     public async Task<ImmutableArray<Session>> ListRunning(Guid user, CancellationToken cancel)
     {
-        var sessions = ImmutableArray.CreateBuilder<Session>();
-        foreach (var id in await ListRunningIds(user, cancel))
-        {
-            if (await Find(user, id, cancel) is { } session)
-            {
-                sessions.Add(session);
-            }
-        }
-
-        return sessions.DrainToImmutable();
-    }
-
-    private async Task<List<Guid>> ListRunningIds(Guid user, CancellationToken cancel)
-    {
         await using var db = await contexts.CreateDbContextAsync(cancel);
-        var running = await db.Sessions.WhereRunning(user, time.GetNow())
+        var latestFirst = await db.Sessions.WhereRunning(user, time.GetNow())
             .OrderByDescending(session => db.Attempts
                 .Where(attempt => attempt.SessionId == session.Id)
                 .Max(attempt => (DateTimeOffset?)attempt.At) ?? session.StartedAt)
-            .Select(session => new { session.Id, session.Quiz, session.Deadline })
             .ToListAsync(cancel);
-        var latestPractice = running.Find(session => session.Quiz == PracticeSessions.Slug);
-        return
+        var latestPractice = latestFirst.Where(row => row.Quiz == PracticeSessions.Slug).DistinctBy(IsOnList).ToList();
+        var rows = latestFirst.Where(row => row.Quiz != PracticeSessions.Slug || latestPractice.Contains(row))
+            .OrderBy(row => row.Deadline ?? DateTimeOffset.MaxValue)
+            .ToList();
+        var ids = rows.ConvertAll(row => row.Id);
+        var items = await db.SessionItems.Where(item => ids.Contains(item.SessionId)).OrderBy(item => item.Index)
+            .ToListAsync(cancel);
+        var attempts = await db.Attempts
+            .Where(attempt => ids.Contains(attempt.SessionId!.Value) && attempt.Response != AttemptRow.GaveUp)
+            .OrderBy(attempt => attempt.Try)
+            .ToListAsync(cancel);
+        var tries = attempts.ToLookup(attempt => (attempt.SessionId, attempt.Index));
+        var questionsByHash = await questions.LoadAll(db, items, cancel);
+        return [.. rows.GroupJoin(items, row => row.Id, item => item.SessionId, Build)];
+
+        Session Build(SessionRow row, IEnumerable<SessionItemRow> own) => ToSession(row,
         [
-            .. running.Where(session => session.Quiz != PracticeSessions.Slug || session.Id == latestPractice?.Id)
-                .OrderBy(session => session.Deadline ?? DateTimeOffset.MaxValue)
-                .Select(session => session.Id),
-        ];
+            .. own.Select(item =>
+                ToSessionItem(row.Mode, item, questionsByHash[item.ContentHash], [.. tries[(row.Id, item.Index)]])),
+        ]);
     }
+
+    /// <summary>Practice on a list of questions doesn't replace the practice that a learner set up.</summary>
+    private static bool IsOnList(SessionRow practice) =>
+        practice.Wishes is { } options && !PracticeOptions.FromJson(options).Questions.IsEmpty;
+
+    private Session ToSession(SessionRow row, ImmutableArray<SessionItem> items) => new(
+        row.Id,
+        row.Quiz,
+        row.Title,
+        row.Mode,
+        row.AsksConfidence,
+        row.StartedAt,
+        row.Deadline,
+        row.EndedAt(time.GetNow()),
+        row.Position,
+        items)
+    {
+        Wishes = row.Wishes is { } options ? PracticeOptions.FromJson(options) : null,
+        Paused = TimeSpan.FromSeconds(row.PausedSeconds),
+    };
 
     private static SessionItem ToSessionItem(QuizMode mode, SessionItemRow item, Question snapshot, AttemptRow[] tries)
     {

@@ -1,3 +1,4 @@
+using Interview.Mocks.Sessions;
 using Interview.Playback.Formatting;
 using Interview.Practice;
 
@@ -26,6 +27,7 @@ public sealed record ReportVerdict(string Headline, string Basis)
         var ungradedNote = ungraded switch
         {
             0 => DescribeUnchecked(report),
+            _ when HasUncountedGrades(report) => $"The interviewer hasn't graded {ungraded} of the points.",
             1 => "1 point isn't graded yet.",
             _ => $"{ungraded} points aren't graded yet.",
         };
@@ -34,6 +36,10 @@ public sealed record ReportVerdict(string Headline, string Basis)
 
     /// <summary>A score in words, such as <c>2 of 3</c>.</summary>
     public static string FormatScore(Tally graded) => $"{ScoreFormatter.Format(graded.Sum)} of {graded.Count}";
+
+    /// <summary>Determines whether only the candidate graded a point, so that it isn't part of the score.</summary>
+    private static bool HasUncountedGrades(MockReport report) => report.Stages.SelectMany(stage => stage.Points)
+        .Any(point => point.EffectiveGrade is null && point.GetGrade(MockRole.Candidate) is not null);
 
     private static string DescribeUnchecked(MockReport report) =>
         report.Stages.SelectMany(stage => stage.Points).Count(point => point.IsMissedByDefault) switch

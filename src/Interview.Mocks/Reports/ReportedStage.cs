@@ -52,6 +52,9 @@ public sealed record ReportedPoint(
     /// <summary>Whether the point counts as missed only because it wasn't checked off.</summary>
     public bool IsMissedByDefault { get; init; }
 
+    /// <summary>Whose grades make up the score.</summary>
+    public MockRole ScoredBy { get; init; }
+
     /// <summary>One participant's grade.</summary>
     public bool? GetGrade(MockRole role) => role == MockRole.Candidate ? Candidate : Interviewer;
 }

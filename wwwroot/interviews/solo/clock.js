@@ -23,7 +23,8 @@ export class AnswerClock extends HTMLElement {
       localStorage.removeItem(this.#storageKey); // The server has caught up.
     }
 
-    this.#setPaused(this.hasAttribute("data-answering") && localStorage.getItem(this.#pauseKey) === this.dataset.step);
+    const canResume = this.hasAttribute("data-answering") && !this.hidden;
+    this.#setPaused(canResume && localStorage.getItem(this.#pauseKey) === this.dataset.step);
     this.#timer = setInterval(() => this.#tick(), 1000);
     this.addEventListener("click", () => {
       this.#setPaused(!this.#isPaused);

@@ -75,6 +75,7 @@ internal sealed class MockReportBuilder(
         {
             EffectiveGrade = grades.GetEffectiveGrade(place),
             IsMissedByDefault = grades.DefaultGrade == false && grades.GetGrade(scoredBy, place) is null,
+            ScoredBy = scoredBy,
         };
     }
 

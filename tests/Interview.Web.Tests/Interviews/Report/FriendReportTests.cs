@@ -58,6 +58,9 @@ public sealed class FriendReportTests(App app)
 
         Assert.Equal(Score, (await _candidate.Page($"{room}/report")).Read("h1"));
         Assert.Equal(Score, (await app.CreateClient().Page(await Share(room))).Read("h1"));
+        Assert.DoesNotContain(
+            (await _candidate.Page($"{room}/report")).QuerySelectorAll(".mark"),
+            mark => mark.TextContent.StartsWith("Interviewer", StringComparison.Ordinal));
         Assert.Contains(Score, await ReadProgress(), StringComparison.Ordinal);
     }
 

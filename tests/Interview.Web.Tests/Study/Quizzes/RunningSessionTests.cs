@@ -25,6 +25,19 @@ public sealed class RunningSessionTests(AppWithClock app) : PlanTest(app)
         Assert.Contains("The clock is running.", shown.Read(".continue"), StringComparison.Ordinal);
     }
 
+    [Theory, InlineData("/"), InlineData("/practice")]
+    public async Task Practice_that_was_set_up_stays_listed_after_practicing_a_topic(string page)
+    {
+        await Browser.StartQuiz();
+        using var own = await Browser.Submit("/practice", "form[action='/practice/start']");
+        App.Pass(TimeSpan.FromMinutes(1));
+        const string List = "/questions?topic=replication/quorum";
+
+        using var list = await Browser.Submit(List, "form[action='/practice/list']", ("list", List));
+
+        Assert.NotNull((await Browser.Page(page)).QuerySelector($".continue a[href='{own.Target()}']"));
+    }
+
     [Theory, InlineData(3), InlineData(4)]
     public async Task Today_offers_a_running_exam_on_the_day_of_the_interview_and_after_it(int daysLater)
     {
