@@ -29,6 +29,7 @@ public sealed class InviteeColumnTests
     [InlineData("Name,E-mail 1 - Label,E-mail 1 - Value\nAnn Lee,Work,lee@employer.example")]
     [InlineData("Email Address,Your friend's email\nkim@company.example,ann@example.org")]
     [InlineData("Ann Lee\tann@example.org\tmanager@example.org")]
+    [InlineData("a@example.org\t\nb@example.org\t\nc@example.org\tmanager@example.org")]
     [InlineData("Kim,kim@company.example,Ann Lee,ann@example.org")]
     public void An_ambiguous_email_column_blocks_sending(string text)
     {

@@ -47,6 +47,7 @@ public sealed class PeopleListTests
     [InlineData("a@example.org,b@example.org,c@example.org,")]
     [InlineData("a@example.org b@example.org and c@example.org")]
     [InlineData("a@example.org\tb@example.org\tc@example.org")]
+    [InlineData("a@example.org\nb@example.org\tc@example.org")]
     [InlineData("'a@example.org' <a@example.org>; <b@example.org>; mailto:c@example.org")]
     [InlineData("Username,Email\nu1,a@example.org\nu2,b@example.org\nc@example.org")]
     public void Each_address_is_a_person_and_none_is_the_name_of_another(string text)
@@ -122,6 +123,22 @@ public sealed class PeopleListTests
             ],
             read.Rows.Select(row =>
                 $"{row.Line} {(row.State == InviteeRowState.Ready ? row.Person!.ExtraMinutes : row.Note)}"));
+    }
+
+    [Theory]
+    [InlineData("Ann <a@example.org>\nBo\tb@example.org\nc@example.org")]
+    [InlineData("Ann\ta@example.org\nBo\tb@example.org\nc@example.org")]
+    public void A_typed_list_can_mix_lines_with_and_without_a_tab(string text) => Assert.Equal(
+        ["Ann a@example.org", "Bo b@example.org", "c@example.org c@example.org"],
+        Parse(text, extraMinutes: 0).People.Select(person => $"{person.Name} {person.Email}"));
+
+    [Fact]
+    public void An_unclear_line_with_a_tab_is_named_and_the_other_lines_are_read()
+    {
+        var list = Parse("a@example.org\nBo\tb@example.org\tmanager@example.org\nc@example.org", extraMinutes: 0);
+
+        Assert.Equal([2], list.Bad.Select(row => row.Line));
+        Assert.Equal(["a@example.org", "c@example.org"], list.People.Select(person => person.Email));
     }
 
     [Theory]

@@ -66,7 +66,10 @@ internal static partial class InviteeColumns
     private static Column ReadColumn(Table table, int index, int headerIndex)
     {
         var header = headerIndex < 0 ? "" : Simplify(table.Rows[headerIndex][index]);
-        var values = table.Rows.Skip(headerIndex + 1).Select(row => row[index]).Where(HasValue);
+
+        // Without a header, a line that has no separator says nothing about the columns.
+        var rows = table.Rows.Skip(headerIndex + 1).Where(row => headerIndex >= 0 || row.Cells.Count > 1);
+        var values = rows.Select(row => row[index]).Where(HasValue);
         return new Column(index, header, [.. values]);
     }
 

@@ -39,13 +39,13 @@ public sealed record InviteeList(ImmutableArray<InviteeRow> Rows)
         {
             var cells = TableReader.Parse(text);
             TableLimits.Check(cells.Rows.Count, MaxRows, "rows");
-            var table = InviteeTable.Create(cells, form);
+            var lines = text.Split('\n');
+            var table = InviteeTable.Create(cells, lines, form);
             if (table is { HasEmailColumn: false })
             {
                 return new([]) { Table = table, Error = "Choose the column with the candidates' own email addresses." };
             }
 
-            var lines = text.Split('\n');
             var rows = table is null ? ReadList(lines, form) : ReadTable(table, lines, form, limitMinutes);
             return new(Deduplicate(rows)) { Table = table };
         }

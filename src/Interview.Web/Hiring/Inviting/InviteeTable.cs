@@ -17,10 +17,10 @@ internal sealed record InviteeTable(Table Table, int HeaderIndex, ImmutableArray
     public string Layout => GetLayout(Table, HeaderIndex);
 
     /// <summary>Applies the form's choices or our suggestions. Returns null for a plain list of addresses.</summary>
-    public static InviteeTable? Create(Table table, InviteForm form)
+    public static InviteeTable? Create(Table table, string[] lines, InviteForm form)
     {
         var header = InviteeColumns.FindHeader(table);
-        if (header < 0 && !HasColumns(table))
+        if (header < 0 && !HasColumns(table, lines))
         {
             return null;
         }
@@ -79,7 +79,7 @@ internal sealed record InviteeTable(Table Table, int HeaderIndex, ImmutableArray
     }
 
     /// <summary>Determines whether the text is a headerless spreadsheet rather than a list of addresses.</summary>
-    private static bool HasColumns(Table table)
+    private static bool HasColumns(Table table, string[] lines)
     {
         var rows = table.Rows
             .Select(row => (
@@ -89,7 +89,11 @@ internal sealed record InviteeTable(Table Table, int HeaderIndex, ImmutableArray
             .ToList();
         if (table.Separator == '\t')
         {
-            return rows.Exists(row => row.Texts > 0 || (row.Addresses > 1 && rows.Count > 1));
+            // A spreadsheet puts tabs in every row, even beside an empty cell. A typed list may have a few.
+            var addressLines = Array.FindAll(lines, InviteeLineParser.HasAddress);
+            var tabbedCount = addressLines.Count(line => line.Contains('\t', StringComparison.Ordinal));
+            return 2 * tabbedCount > addressLines.Length
+                && rows.Exists(row => row.Texts > 0 || (row.Addresses > 1 && rows.Count > 1));
         }
 
         var hasTextWithSeveralAddresses = rows.Exists(row => row.Addresses > 1 && row.Texts > 0);

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using ClosedXML.Excel;
@@ -20,6 +21,8 @@ internal static class ExportTableWriter
         Injection = CsvInjection.Escape,
     };
 
+    private static readonly CsvWriterOptions TabSeparated = new() { Separator = '\t', Injection = CsvInjection.Escape };
+
     private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
     {
         WriteIndented = true,
@@ -29,23 +32,13 @@ internal static class ExportTableWriter
     /// <summary>Serializes a table as CSV.</summary>
     public static byte[] ToCsv(ExportTable table)
     {
-        using var stream = new MemoryStream();
-        using (var csv = CsvWriter.Create(stream, Csv, leaveOpen: true))
-        {
-            ImmutableArray<object?> header = [.. table.Columns.Select(column => column.Title)];
-            foreach (var row in table.Rows.Prepend(header))
-            {
-                foreach (var cell in row)
-                {
-                    csv.WriteField(cell);
-                }
-
-                csv.EndRecord();
-            }
-        }
-
-        return stream.ToArray();
+        ImmutableArray<object?> header = [.. table.Columns.Select(column => column.Title)];
+        return Write(table.Rows.Prepend(header), Csv);
     }
+
+    /// <summary>Serializes rows as text to paste into a spreadsheet.</summary>
+    public static string ToTabSeparated(IEnumerable<ImmutableArray<object?>> rows) =>
+        Encoding.UTF8.GetString(Write(rows, TabSeparated)).ReplaceLineEndings("\n").TrimEnd('\n');
 
     /// <summary>Creates an Excel workbook with one sheet per table.</summary>
     public static byte[] ToWorkbook(ImmutableArray<ExportTable> tables)
@@ -71,6 +64,25 @@ internal static class ExportTableWriter
     {
         var rowsByTable = tables.ToDictionary(table => table.Name, ListJsonRows, StringComparer.Ordinal);
         return JsonSerializer.SerializeToUtf8Bytes(rowsByTable, Json);
+    }
+
+    private static byte[] Write(IEnumerable<ImmutableArray<object?>> rows, CsvWriterOptions options)
+    {
+        using var stream = new MemoryStream();
+        using (var csv = CsvWriter.Create(stream, options, leaveOpen: true))
+        {
+            foreach (var row in rows)
+            {
+                foreach (var cell in row)
+                {
+                    csv.WriteField(cell);
+                }
+
+                csv.EndRecord();
+            }
+        }
+
+        return stream.ToArray();
     }
 
     private static IEnumerable<Dictionary<string, object?>> ListJsonRows(ExportTable table) =>
