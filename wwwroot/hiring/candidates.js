@@ -60,7 +60,10 @@ document.addEventListener("click", ({ target }) => {
 
 /** @param {string} text @returns {Promise<boolean>} Whether the text is on the clipboard. */
 export async function copy(text) {
-  if (await finishCopy?.(text)) {
+  // A click's promise takes only one text, and would report success for any later one.
+  const finish = finishCopy;
+  finishCopy = undefined;
+  if (await finish?.(text)) {
     return true;
   }
 

@@ -19,10 +19,16 @@ export class Clipboard {
     if (shapesOf(part).length > 0) {
       this.#own = part;
       this.#isShared = false;
-      navigator.clipboard?.writeText(serialize(part)).then(() => { this.#isShared = true; }, () => {});
-      this.#desk.say("Copied");
+      this.#share(serialize(part));
       this.#desk.redraw();
     }
+  }
+
+  /** @param {string} text */
+  async #share(text) {
+    this.#isShared = await navigator.clipboard?.writeText(text).then(() => true, () => false) ?? false;
+    this.#desk.say(
+      this.#isShared ? "Copied" : "Your browser blocked copying, so you can paste this only on this board.");
   }
 
   // The keys for pasting were pressed.

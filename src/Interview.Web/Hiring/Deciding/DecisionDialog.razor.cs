@@ -112,7 +112,9 @@ public sealed partial class DecisionDialog(IJSRuntime js)
 
     private string DescribeDelivery(List<DecisionRecipient> untold) => untold switch
     {
-        _ when !Emails.CanSend => "This site doesn't send emails, so you send it.",
+        _ when !Emails.CanSend => "This site doesn't send emails, so you send it. Opening it also copies it.",
+        [var only] when Session.HasEmailFailed(only) =>
+            $"The email to {only.To.Person.Email} failed. Send it again, or copy it and send it yourself.",
         [{ HasEmail: true } only] => $"To {only.To.Person.Email}, after “Hi” and their name.",
         _ when untold.TrueForAll(Session.CanEmail) => "Each email begins with “Hi” and the name.",
         _ => "You send it to anyone without an email address.",
@@ -143,6 +145,7 @@ public sealed partial class DecisionDialog(IJSRuntime js)
     private async Task<string?> CopyText(Email email) =>
         await _module!.InvokeAsync<bool>("copy", email.Text) ? null : "Your browser didn't allow copying. Try again.";
 
+    /// <summary>We can't tell whether a mail app opens, so the message is also copied, and that's recorded.</summary>
     private async Task<string?> OpenMail(Email email)
     {
         if (MailtoLink.Create(email) is not { } url)
@@ -150,7 +153,8 @@ public sealed partial class DecisionDialog(IJSRuntime js)
             return MailtoLink.TooLongMessage;
         }
 
+        var isCopied = await _module!.InvokeAsync<bool>("copy", email.Text);
         await _module!.InvokeVoidAsync("openMail", url);
-        return null;
+        return isCopied ? null : "Your browser didn't allow copying. If you send it from your mail, choose Dismiss.";
     }
 }

@@ -37,6 +37,12 @@ internal sealed class DecisionSession(
 
     public bool CanEmail(DecisionRecipient recipient) => emails.CanSend && recipient.HasEmail;
 
+    public bool CanCopy(DecisionRecipient recipient) => !CanEmail(recipient) || HasEmailFailed(recipient);
+
+    public bool HasEmailFailed(DecisionRecipient recipient) =>
+        recipient.Status.Sent is { Email: EmailState.Refused or EmailState.GivenUp } sent
+        && sent.Decision == _request.Decision;
+
     public async Task Open(DecisionRequest request)
     {
         _request = request;
@@ -94,7 +100,7 @@ internal sealed class DecisionSession(
     }
 
     /// <summary>Saves the decision if it's new, and gives the member one person's message.</summary>
-    /// <param name="handOver">Copies or opens the message. It's recorded as copied only if that works.</param>
+    /// <param name="handOver">Copies the message, and may open it. It's recorded only if the copying works.</param>
     public async Task<string?> Copy(DecisionRecipient recipient, Func<Email, Task<string?>> handOver)
     {
         var letter = CreateLetter([recipient]) with { IsCopied = true };

@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Hosting;
 namespace Interview.Web.Tests.Hiring.Api;
 
 /// <summary>The app with a mail server and the servers of applicant tracking systems, all on loopback.</summary>
-public sealed class TrackerApp : TeamApp
+public class TrackerApp : TeamApp
 {
     public MailServer Smtp { get; } = new();
 
@@ -17,6 +17,7 @@ public sealed class TrackerApp : TeamApp
         await base.DisposeAsync();
         await Systems.DisposeAsync();
         Smtp.Dispose();
+        GC.SuppressFinalize(this);
     }
 
     internal override async Task<(HttpClient Browser, Guid User)> Register()

@@ -84,6 +84,23 @@ public sealed class StageDecisionPageTests(TeamApp app) : IAsyncLifetime
         Assert.Contains("Not this time.", Texts(await app.CreateClient().Page($"/assess/{_key}"), ".typed"));
     }
 
+    [Theory]
+    [InlineData(true, "Message copied")]
+    [InlineData(false, "Not told")]
+    public async Task A_message_that_is_opened_in_a_mail_app_counts_as_copied_only_if_it_was(bool canCopy, string label)
+    {
+        await Decide(_interview, Decision.Decline);
+        await using var table = OpenTable(canCopy);
+        await table.OpenDialog("Tell Ines");
+
+        await table.Press("Open in my mail");
+
+        Assert.Single(_script!.Invocations["openMail"]);
+        Assert.StartsWith(
+            "Hi Ines,", (string)Assert.Single(_script.Invocations["copy"]).Arguments[0]!, StringComparison.Ordinal);
+        Assert.Equal([label], Texts(await _team.Browser.Page(_page), ".told"));
+    }
+
     [Fact]
     public async Task A_copied_message_reads_posted_on_their_page_until_the_decision_changes()
     {
