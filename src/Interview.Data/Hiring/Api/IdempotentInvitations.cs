@@ -100,10 +100,21 @@ public sealed class IdempotentInvitations(TeamAuthorizer authorizer, EmailEncryp
         }
 
         var isSameRequest = stored.Body == batch.Body;
-        return new InvitationAnswer(isSameRequest ? stored.Links : null, IsRepeated: true, stored.Emails)
+        var isOutdated = isSameRequest && !await AreAllValid(context, stored.Links);
+        var links = isSameRequest && !isOutdated ? stored.Links.ToList() : null;
+        return new InvitationAnswer(links, IsRepeated: true, stored.Emails)
         {
             Assessment = stored.Assessment,
+            IsOutdated = isOutdated,
         };
+    }
+
+    /// <summary>A link stops working when it's withdrawn or replaced, or when its candidate is deleted.</summary>
+    private static async Task<bool> AreAllValid(TeamContext context, ImmutableArray<CandidateLink> links)
+    {
+        var hashes = links.Select(link => LinkKey.Hash(link.Key)).ToList();
+        var valid = context.Db.Candidates.Where(row => hashes.Contains(row.KeyHash!) && row.Name != null);
+        return await valid.CountAsync() == links.Length;
     }
 
     private static async Task<InvitationAnswer> Add(TeamContext context, Guid assessment, Batch batch)

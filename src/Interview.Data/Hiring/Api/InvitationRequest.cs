@@ -28,7 +28,7 @@ public sealed record InvitationRequest(IReadOnlyList<NewCandidate> People)
 /// <summary>The result of an invitation request.</summary>
 /// <param name="Links">
 /// The links, in request order. Null if no one was invited, because some people are in <see cref="Known"/> or the
-/// idempotency key was already used for different people.
+/// idempotency key was already used for different people. Also null if <see cref="IsOutdated"/>.
 /// </param>
 /// <param name="IsRepeated">Whether this is a replay of an earlier request's result.</param>
 /// <param name="Emails">The emails' initial delivery status, or null if no emails were requested.</param>
@@ -40,6 +40,9 @@ public sealed record InvitationAnswer(IReadOnlyList<CandidateLink>? Links, bool 
     /// <summary>Their email addresses.</summary>
     public IReadOnlyList<string> Known =>
         [.. Repeated.Select(person => person.Email.Trim()).Distinct(StringComparer.OrdinalIgnoreCase)];
+
+    /// <summary>Whether this repeats a request with a link that no longer works.</summary>
+    public bool IsOutdated { get; init; }
 
     /// <summary>The assessment's ID.</summary>
     public Guid Assessment { get; init; }

@@ -64,6 +64,14 @@ internal sealed class ApiInvitationHandler(
 
     private static ProblemHttpResult ToProblem(InvitationAnswer answer)
     {
+        if (answer.IsOutdated)
+        {
+            return ApiProblems.Create(
+                StatusCodes.Status409Conflict,
+                "This request already succeeded, but one of its links no longer works: it was withdrawn or replaced, "
+                + $"or its candidate was deleted. To invite them again, use a new {IdempotencyHeader}.");
+        }
+
         if (answer.IsRepeated)
         {
             return ApiProblems.Create(

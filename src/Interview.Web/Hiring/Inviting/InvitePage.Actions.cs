@@ -216,10 +216,12 @@ public sealed partial class InvitePage
 
         if (answer.Links is null)
         {
-            // The key was already used for other people. With a new one, the form can be sent again.
+            // The key was already used. With a new one, the form can be sent again.
             _idempotencyKey = RandomNumberGenerator.GetHexString(IdempotencyKeyLength);
             var advice = IsNew ? "Sending it again creates a second test." : "Send it again to invite these.";
-            return $"You already sent this form with other people, so nothing new went out. {advice}";
+            return answer.IsOutdated
+                ? $"You already sent this form, and one of its links no longer works. Nothing new went out. {advice}"
+                : $"You already sent this form with other people, so nothing new went out. {advice}";
         }
 
         var offer = Offer;

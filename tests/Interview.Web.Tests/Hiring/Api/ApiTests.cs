@@ -1,7 +1,9 @@
 using System.Net;
 using System.Text.Json;
+using Interview.Data.Hiring.Assessing;
 using Interview.Web.Hiring.Api;
 using Interview.Web.Tests.Hosting;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Hiring.Api;
 
@@ -80,6 +82,33 @@ public sealed class ApiTests(SmallApp app) : IClassFixture<SmallApp>
 
         Assert.Equal(first.GetRawText(), again.GetRawText());
         Assert.Equal(3, (await client.Gets(candidates)).GetProperty("items").GetArrayLength());
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_retry_is_refused_once_its_candidate_was_deleted_or_withdrawn(bool isDeleted)
+    {
+        var owner = await Member.Register(app);
+        var team = await owner.CreatesTeam();
+        var assessment = (await owner.Assesses(team, await owner.Publishes(team))).Split('/')[^2];
+        var client = await ApiClient.Create(app, owner, team, "ManageCandidates");
+        var url = $"/assessments/{assessment}/candidates";
+        var first = await client.Sends(HttpMethod.Post, url, HttpStatusCode.Created, Three, "one");
+        var id = Guid.Parse(Text(first, "candidates", 1, "id")!);
+        if (isDeleted)
+        {
+            await app.Services.GetRequiredService<CandidateData>()
+                .Delete(owner.Id, Guid.Parse(team.Split('/')[^1]), id, TestContext.Current.CancellationToken);
+        }
+        else
+        {
+            await client.Sends(HttpMethod.Delete, $"{url}/{id}", HttpStatusCode.NoContent);
+        }
+
+        var refusal = await client.Sends(HttpMethod.Post, url, HttpStatusCode.Conflict, Three, "one");
+
+        Assert.Contains("no longer works", refusal.GetProperty("detail").GetString(), StringComparison.Ordinal);
     }
 
     [Fact]
