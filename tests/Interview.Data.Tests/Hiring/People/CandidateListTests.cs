@@ -77,10 +77,10 @@ public abstract class CandidateListTests(Database database) : IAsyncLifetime
     [Theory]
     [InlineData(CandidateOrder.Interview, false, "Bo Ana Cy")]
     [InlineData(CandidateOrder.Interview, true, "Ana Bo Cy")]
-    [InlineData(CandidateOrder.InterviewDecision, false, "Bo Ana Cy")]
-    [InlineData(CandidateOrder.InterviewDecision, true, "Ana Bo Cy")]
-    [InlineData(CandidateOrder.TestDecision, false, "Ana Cy Bo")]
-    [InlineData(CandidateOrder.TestDecision, true, "Bo Cy Ana")]
+    [InlineData(CandidateOrder.InterviewDecision, false, "Ana Bo Cy")]
+    [InlineData(CandidateOrder.InterviewDecision, true, "Bo Ana Cy")]
+    [InlineData(CandidateOrder.TestDecision, false, "Cy Ana Bo")]
+    [InlineData(CandidateOrder.TestDecision, true, "Bo Ana Cy")]
     public async Task A_column_sorts_both_ways_with_empty_cells_last(
         CandidateOrder order, bool isDescending, string expected)
     {

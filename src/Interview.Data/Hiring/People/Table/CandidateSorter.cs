@@ -1,3 +1,4 @@
+using Interview.Data.Hiring.Reports;
 using Interview.Practice.Scoring;
 
 namespace Interview.Data.Hiring.People.Table;
@@ -53,5 +54,11 @@ internal static class CandidateSorter
         _ => null,
     };
 
-    private static (double?, double?)? GetDecision(HiringStage stage) => ((int)stage.State, (int?)stage.Decision);
+    /// <summary>One direction starts with those who advance, and the other with those who were declined.</summary>
+    private static (double?, double?)? GetDecision(HiringStage stage) => stage.Decision switch
+    {
+        Decision.Advance => (0, (int)stage.State),
+        Decision.Decline => (2, (int)stage.State),
+        _ => (1, (int)stage.State),
+    };
 }
