@@ -21,6 +21,9 @@ public sealed record Drift(int From, double Z, Drift.Period Earlier, Drift.Perio
     private const double MinZ = 1;
     private const int MinCorrect = 5;
 
+    /// <summary>Every question is checked many times, so one check must almost never pass by chance.</summary>
+    private const double MinSpeedZ = 3;
+
     /// <summary>The first drift that a check after every fifth answer would have found, or null.</summary>
     /// <param name="answers">The answers, the oldest first.</param>
     public static Drift? Find(Answer[] answers)
@@ -51,8 +54,21 @@ public sealed record Drift(int From, double Z, Drift.Period Earlier, Drift.Perio
         var after = Period.Of(later);
         var hasEnoughCorrect = before.Correct >= MinCorrect && after.Correct >= MinCorrect;
         var isMuchFaster = after.MedianSeconds < before.MedianSeconds / 2;
-        return hasEnoughCorrect && isMuchFaster ? new Drift(earlier.Length, z, before, after) : null;
+        var isDrift = hasEnoughCorrect && isMuchFaster && GetSpeedZScore(earlier, later) >= MinSpeedZ;
+        return isDrift ? new Drift(earlier.Length, z, before, after) : null;
     }
+
+    /// <summary>The Mann–Whitney statistic of the correct answers' times, in standard errors.</summary>
+    private static double GetSpeedZScore(Answer[] earlier, Answer[] later)
+    {
+        var before = ListCorrectSeconds(earlier);
+        var after = ListCorrectSeconds(later);
+        var fasterMinusSlower = before.Sum(first => after.Sum(second => Math.Sign(first - second)));
+        return fasterMinusSlower / Math.Sqrt(before.Length * after.Length * (before.Length + after.Length + 1) / 3.0);
+    }
+
+    private static double[] ListCorrectSeconds(Answer[] answers) =>
+        [.. answers.Where(answer => answer.Share >= 1).Select(answer => answer.Seconds)];
 
     /// <summary>The two-sample statistic of the leads, with their pooled variance.</summary>
     private static double GetZScore(Answer[] earlier, Answer[] later)
@@ -88,7 +104,7 @@ public sealed record Drift(int From, double Z, Drift.Period Earlier, Drift.Perio
     {
         internal static Period Of(Answer[] answers)
         {
-            double[] seconds = [.. answers.Where(answer => answer.Share >= 1).Select(answer => answer.Seconds)];
+            var seconds = ListCorrectSeconds(answers);
             return new Period(answers.Length, seconds.Length, new Sample(seconds).Median ?? 0);
         }
     }

@@ -130,8 +130,20 @@ public sealed record AttemptItem(
     /// <summary>Whether two reviewers' grades differ enough to require a third.</summary>
     public bool NeedsThird => GradesMissing > 0 && Grades.Length == 2;
 
-    /// <summary>The exclusion of its question, or else the correction that scores the answer, or null.</summary>
-    public Correction? Correction => IsLeftOut ? History.Corrections[^1] : Scoring.Correction;
+    /// <summary>The exclusion of its question, or else the correction that affects the answer, or null.</summary>
+    /// <remarks>An edit doesn't affect someone who was asked the edited text, and is scored by its own key.</remarks>
+    public Correction? Correction
+    {
+        get
+        {
+            if (IsLeftOut)
+            {
+                return History.Corrections[^1];
+            }
+
+            return Scoring.Correction is null || IsScoredAsAsked ? null : Scoring.Correction;
+        }
+    }
 
     /// <summary>Whether the team excluded the question from scoring.</summary>
     public bool IsLeftOut => History.IsLeftOut;
@@ -144,6 +156,10 @@ public sealed record AttemptItem(
 
     /// <summary>Whether the question was drawn from a pool, so other candidates may have gotten another.</summary>
     internal bool IsDrawn => Slot?.Part is DrawnPart;
+
+    private bool IsScoredAsAsked =>
+        Asked.Score.Equals(Scoring.Result.Score)
+        && TextComparison.IsSameVariantAndKey(Asked.Question, Scoring.Result.Question);
 
     private bool HasText => Response is not null || Uncounted is not null;
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Data.Hiring.Assessing;
+using Interview.Practice.Statistics;
 
 namespace Interview.Data.Hiring.Reports;
 
@@ -9,8 +10,10 @@ public sealed record AssessmentStatistics(ImmutableArray<ItemReport> Items)
 {
     internal static AssessmentStatistics Compute(IEnumerable<GradedAttempt> attempts)
     {
-        var items = AnswerColumns.GroupByQuestion(attempts)
-            .Select(ItemReport.Compute)
+        var questions = AnswerColumns.GroupByQuestion(attempts).ToList();
+        var flags = new ItemFlags(questions.Count);
+        var items = questions
+            .Select(answers => ItemReport.Compute(answers, flags))
             .OrderByDescending(item => item.CommonMistake is not null)
             .ThenBy(item => item.Statistics.Discrimination?.Index ?? double.PositiveInfinity)
             .ThenBy(item => item.Question.Id, StringComparer.Ordinal);

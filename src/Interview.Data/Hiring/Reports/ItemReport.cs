@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Interview.Practice.Statistics;
 using Interview.Questions;
 using Interview.Questions.Kinds;
+using Interview.Questions.Kinds.MultipleChoice;
 using Interview.Questions.Kinds.SingleChoice;
 
 namespace Interview.Data.Hiring.Reports;
@@ -11,7 +12,7 @@ namespace Interview.Data.Hiring.Reports;
 /// <param name="Statistics">The statistics for the graded answers.</param>
 /// <param name="Options">The selection rate of each option; empty if the question has no fixed options.</param>
 /// <param name="CommonMistake">
-/// The wrong option that most top candidates chose, which suggests a wrong answer key; otherwise, null.
+/// The wrong option that the stronger candidates agree on, which suggests a wrong answer key; otherwise, null.
 /// </param>
 /// <param name="MedianTime">The median time spent on the question.</param>
 public sealed record ItemReport(
@@ -50,28 +51,42 @@ public sealed record ItemReport(
     /// <summary>Whether some answers keep another key than the latest correction's, because of their wording.</summary>
     public bool HasOtherKey { get; init; }
 
-    internal static ItemReport Compute(AnswerColumns answers)
+    /// <summary>Judges its figures, allowing for the number of questions in the assessment.</summary>
+    public required ItemFlags Flags { get; init; }
+
+    /// <summary>Whether the question is excluded, or a correction decides how any of its answers is scored.</summary>
+    public bool HasCorrectedAnswers { get; init; }
+
+    internal static ItemReport Compute(AnswerColumns answers, ItemFlags flags)
     {
         var item = answers.Items[0];
         var history = item.History;
         var question = history.FindCurrent();
         var byStrength = answers.OrderByStrength();
         ImmutableArray<OptionShare> options = [];
+        ChoiceOption? commonMistake = null;
         if (question is ChoiceQuestion { Family: null } choice)
         {
-            options = ComputeOptionShares(choice, history, answers, byStrength);
+            var picks = ListWordings(choice, history).ConvertAll(wordings => answers.ListPicks(wordings, byStrength));
+            options = ComputeOptionShares(choice, history, picks);
+            if (answers.Count >= ItemStatistics.MinForDiscrimination && !item.IsLeftOut)
+            {
+                commonMistake = FindCommonMistake(choice, options, picks, flags);
+            }
         }
 
-        var canDiscriminate = answers.Count >= ItemStatistics.MinForDiscrimination && !item.IsLeftOut;
         return new ItemReport(
             question,
             item.ContentHash,
             ComputeStatistics(answers, byStrength),
             options,
-            canDiscriminate ? FindCommonMistake(options) : null,
+            commonMistake,
             MedianTime: answers.Times.Order().ElementAt((answers.Count - 1) / 2))
         {
             Correction = history.Corrections.LastOrDefault(),
+            Flags = flags,
+            HasCorrectedAnswers = !history.Corrections.IsEmpty
+                && answers.Items.Exists(answer => answer.Correction is not null),
             Misscored = answers.Misscored,
             HasKey = question is SingleChoiceQuestion { Family: null },
             CurrentHash = question.ContentHash,
@@ -103,8 +118,22 @@ public sealed record ItemReport(
         return wordings;
     }
 
-    private static ChoiceOption? FindCommonMistake(ImmutableArray<OptionShare> options) =>
-        options.FirstOrDefault(option => option is { IsRight: false, StrongShare: > 0.5 })?.Option;
+    /// <summary>Finds the wrong option that the stronger half of the candidates agree on.</summary>
+    /// <param name="picks">For each option, 1 for each candidate who chose it, strongest first.</param>
+    private static ChoiceOption? FindCommonMistake(
+        ChoiceQuestion choice, ImmutableArray<OptionShare> options, List<double[]> picks, ItemFlags flags)
+    {
+        var people = (picks[0].Length + 1) / 2;
+        var counts = options.Zip(picks, (option, picked) => (Share: option, Picks: (int)picked.Take(people).Sum()))
+            .ToList();
+        var keyPicks = counts.Where(option => option.Share.IsRight).Sum(option => option.Picks);
+        var wrong = counts.FindAll(option => !option.Share.IsRight);
+        return wrong.Where(option => IsCommon(option.Picks)).Select(option => option.Share.Option).FirstOrDefault();
+
+        // Where several options can be chosen, agreeing with the key means leaving this option out.
+        bool IsCommon(int count) => flags.IsCommonMistake(
+            people, count, choice is MultipleChoiceQuestion ? people - count : keyPicks, wrong.Count);
+    }
 
     /// <summary>
     /// Compares the question with all others combined, which works even if each candidate got different ones.
@@ -120,15 +149,14 @@ public sealed record ItemReport(
 
     /// <summary>Computes who chose each option, overall and by strength.</summary>
     private static ImmutableArray<OptionShare> ComputeOptionShares(
-        ChoiceQuestion choice, KeyHistory history, AnswerColumns answers, int[] byStrength)
+        ChoiceQuestion choice, KeyHistory history, List<double[]> picks)
     {
         var key = choice is SingleChoiceQuestion single ? history.ListCorrectOptions(single).ToList() : null;
-        var wordings = ListWordings(choice, history);
         return [.. choice.Options.Select(ComputeShare)];
 
         OptionShare ComputeShare(ChoiceOption option, int index)
         {
-            var picked = answers.ListPicks(wordings[index], byStrength);
+            var picked = picks[index];
             var topGroupSize = (int)Math.Ceiling(picked.Length * TopGroupFraction);
             var bandSize = (picked.Length + MaxBands - 1) / MaxBands;
             return new OptionShare(option, picked.Average())

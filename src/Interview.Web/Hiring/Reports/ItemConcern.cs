@@ -6,7 +6,7 @@ namespace Interview.Web.Hiring.Reports;
 /// <summary>Explains why an assessment question needs review.</summary>
 internal static class ItemConcern
 {
-    /// <summary>The reason as a sentence, or null if nothing stands out or too few candidates have answered.</summary>
+    /// <summary>The reason as a sentence, or null if chance can explain the question's figures.</summary>
     public static string? Describe(ItemReport item)
     {
         if (item.Correction is { IsLeftOut: true })
@@ -19,7 +19,7 @@ internal static class ItemConcern
             return "Your strongest candidates agree on another answer. Check the key.";
         }
 
-        if (new QuizItemAnalysis(item.Question, item.Statistics).ReviewReason is { } review)
+        if (QuizItemAnalysis.Of(item).ReviewReason is { } review)
         {
             return $"{review}.";
         }

@@ -1,3 +1,4 @@
+using Interview.Data.Hiring.Reports;
 using Interview.Playback.Formatting;
 using Interview.Practice.Statistics;
 using Interview.Questions;
@@ -7,25 +8,19 @@ namespace Interview.Web.Library.Questions;
 
 /// <summary>A quiz question with statistics about its answers.</summary>
 /// <param name="Statistics">The statistics for everyone who finished the quiz.</param>
-internal sealed record QuizItemAnalysis(Question Question, ItemStatistics Statistics)
+/// <param name="Flags">Judges the statistics, allowing for the number of questions in the quiz.</param>
+internal sealed record QuizItemAnalysis(Question Question, ItemStatistics Statistics, ItemFlags Flags)
 {
-    /// <summary>At or above this average, in percent, the question is uninformative.</summary>
-    private const double TooEasyPercent = 95;
-
-    /// <summary>Below this index, in percent, people who do well elsewhere do barely better on this question.</summary>
-    private const double MinDiscriminationPercent = 20;
-
     /// <summary>The expected score from guessing, in percent, or null if guessing doesn't help.</summary>
     public double? Guess { get; } = 100 * GuessScore.Compute(Question);
 
-    /// <summary>Why the question needs review, or null if it doesn't or has too few answers.</summary>
-    public string? ReviewReason => Statistics switch
+    /// <summary>Why the question needs review, or null if chance can explain its figures.</summary>
+    public string? ReviewReason => Flags.Find(Statistics, Guess / 100) switch
     {
-        { Count: < ItemStatistics.MinForDiscrimination } => null,
-        { Facility: >= TooEasyPercent } => "Almost everyone answers correctly",
-        { Discrimination.Index: < 0 } => "Check the key: strong candidates miss it",
-        _ when Statistics.Facility <= Guess => "No better than guessing",
-        { Discrimination.Index: < MinDiscriminationPercent } => "Doesn't tell strong from weak",
+        ItemFlag.TooEasy => "Almost everyone answers correctly",
+        ItemFlag.NegativeDiscrimination => "Check the key: strong candidates miss it",
+        ItemFlag.BelowGuessing => "No better than guessing",
+        ItemFlag.LowDiscrimination => "Doesn't tell strong from weak",
         _ => null,
     };
 
@@ -55,6 +50,8 @@ internal sealed record QuizItemAnalysis(Question Question, ItemStatistics Statis
             return $"{Numbers.Format(facility * count / 100)} of {count}";
         }
     }
+
+    public static QuizItemAnalysis Of(ItemReport report) => new(report.Question, report.Statistics, report.Flags);
 
     /// <summary>Formats a percentage, or a dash if there is none.</summary>
     public static string FormatPercent(double? value) => value is { } known ? $"{Numbers.Format(known, "0;−0")}%" : "–";

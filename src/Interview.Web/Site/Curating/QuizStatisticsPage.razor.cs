@@ -36,7 +36,11 @@ public sealed partial class QuizStatisticsPage(QuestionBank bank, FirstRuns runs
         var scores = await runs.ListScores(Slug, [.. _quiz.Questions.Select(question => question.Id)]);
         var maxScores = _quiz.Questions.Select(_ => 1.0);
         _statistics = TestStatistics.Of([.. maxScores], scores);
-        _items = [.. _quiz.Questions.Zip(_statistics.Items, (question, item) => new QuizItemAnalysis(question, item))];
+        var flags = new ItemFlags(_quiz.Questions.Length);
+        _items =
+        [
+            .. _quiz.Questions.Zip(_statistics.Items, (question, item) => new QuizItemAnalysis(question, item, flags)),
+        ];
     }
 
     private static string Format(double? value) => value is { } known ? Numbers.Format(known, "0.#") : "–";

@@ -100,10 +100,10 @@ public abstract class ReportTests
         var assessment = await team.Assesses(await team.Publishes(new FixedPart(good), new FixedPart(bad)));
         for (var person = 0; person < 12; person++)
         {
-            // The first four know the good question, and pick the same wrong option in the bad one.
+            // The first six know the good question, and pick the same wrong option in the bad one.
             var attempt = await Attempt.Start(database, (await team.Invites(assessment)).Key);
-            await attempt.Answers(0, person < 4 ? "0" : "1");
-            await attempt.Answers(1, person < 4 ? "2" : "0");
+            await attempt.Answers(0, person < 6 ? "0" : "1");
+            await attempt.Answers(1, person < 6 ? "2" : "0");
             await attempt.Submits();
         }
 
@@ -115,7 +115,7 @@ public abstract class ReportTests
             Assert.InRange(candidate.Points, candidate.LikelyPoints!.Value.Low, candidate.LikelyPoints.Value.High));
         Assert.Equal("DNS", statistics.Items.Single(item => item.Question.Id == bad).CommonMistake?.Text.Plain);
         Assert.All(statistics.Items, item => Assert.Equal(12, item.Statistics.Count));
-        Assert.Equal([4 / 12.0, 8 / 12.0, 0], statistics.Items
+        Assert.Equal([0.5, 0.5, 0], statistics.Items
             .Single(item => item.Question.Id == good).Options.Select(option => option.Share));
     }
 

@@ -51,6 +51,36 @@ public sealed class RescoreTests(TeamApp app)
         Assert.Equal(["0"], Texts(await team.Browser.Page(assessment), ".points strong"));
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Only_an_answer_from_before_an_edit_mentions_the_correction(bool hasEarlierAnswer)
+    {
+        const string Note = "The question was edited.";
+        var team = await HiringTeam.Create(app);
+        var id = await team.Writes($"{Head}- [x] FTP\n- [ ] Raft\n");
+        var assessment = await team.Assesses(id);
+        var earlier = hasEarlierAnswer ? await team.AddAttempt(assessment, "Early", "1") : null;
+        var key = await team.Invites(assessment, "Late");
+        await team.Writes($"{Head}- [ ] FTP\n- [x] Raft\n", id);
+        var url = await SetPageContext.FindUrl(team.Browser, assessment);
+        await using (var updating = await SetPageContext.Open(app, team.Owner, url))
+        {
+            await updating.Press("Update…");
+            await updating.Press(hasEarlierAnswer ? "Update and re-score" : "Update for 1 person");
+            await updating.AssertTexts(".set-pending p");
+        }
+
+        var later = $"{assessment}/candidates/{await team.Answers(key, "1")}/report";
+
+        Assert.False(await Mentions(later));
+        Assert.Equal(hasEarlierAnswer, earlier is not null && await Mentions(earlier));
+        Assert.Equal(hasEarlierAnswer, await Mentions(url));
+
+        async Task<bool> Mentions(string page) =>
+            (await team.Browser.Page(page)).Body!.TextContent.Contains(Note, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task A_question_of_the_bank_gets_a_second_key_and_is_then_left_out()
     {

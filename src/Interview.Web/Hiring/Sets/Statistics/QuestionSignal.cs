@@ -10,7 +10,7 @@ internal sealed record QuestionSignal(string Label, string Reason)
 {
     public bool IsGood { get; init; }
 
-    /// <summary>Returns null if too few have answered to say anything.</summary>
+    /// <summary>Returns null if the answers so far show nothing that chance can't explain.</summary>
     public static QuestionSignal? Find(ItemReport report, Exposure? exposure) => (report, exposure) switch
     {
         ({ Correction.IsLeftOut: true }, _) => new("Excluded", "doesn't count toward scores"),
@@ -23,12 +23,12 @@ internal sealed record QuestionSignal(string Label, string Reason)
 
     private static QuestionSignal? FromStatistics(ItemReport report)
     {
-        if (new QuizItemAnalysis(report.Question, report.Statistics).ReviewReason is { } reason)
+        if (QuizItemAnalysis.Of(report).ReviewReason is { } reason)
         {
             return new("Weak signal", char.ToLowerInvariant(reason[0]) + reason[1..]);
         }
 
-        return report.Statistics is { Count: >= ItemStatistics.MinForDiscrimination, Discrimination.Index: > 0 }
+        return ItemFlags.Discriminates(report.Statistics)
             ? new("Good signal", "strong candidates do better on it") { IsGood = true }
             : null;
     }
