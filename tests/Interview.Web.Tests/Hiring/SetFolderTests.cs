@@ -51,7 +51,7 @@ public sealed class SetFolderTests(SmallApp app)
         var (member, team, _, set) = await Team();
         var zip = (await Folders.Export(member.Id, team, set, Cancel))!;
         await Sets.Save(member.Id, team, set, "Edited", (await Sets.Find(member.Id, team, set, Cancel))!.Draft, Cancel);
-        var open = (await Sets.Create(member.Id, team, "Open", Cancel)).Value;
+        var open = await AddSet(member, team, "Open");
 
         await using var tab = new ImportTab(app.Services, member.Id, team, open);
         await tab.Upload(zip, "set.zip");
@@ -60,6 +60,39 @@ public sealed class SetFolderTests(SmallApp app)
         Assert.StartsWith("This file is for “Edited”.", tab.Problems[1], StringComparison.Ordinal);
         Assert.Equal("Edited", (await Sets.Find(member.Id, team, set, Cancel))!.Title);
         Assert.StartsWith("Replaced the set", (await Import(member, team, zip, set)).Note, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_file_leaves_an_unrelated_set_with_its_title_alone(bool isOpen)
+    {
+        var (member, team, _, set) = await Team();
+        var other = Guid.Parse((await member.CreatesTeam()).Split('/')[^1]);
+        var unrelated = await AddSet(member, other, "Senior *backend* engineer");
+        var zip = (await Folders.Export(member.Id, team, set, Cancel))!;
+
+        var import = await Import(member, other, zip, isOpen ? unrelated : null);
+
+        Assert.Equal(1, (await Sets.Find(member.Id, other, unrelated, Cancel))!.Draft.Questions);
+        var added = Assert.Single((await Sets.ListForTeam(member.Id, other, Cancel))!, one => one.Id != unrelated);
+        Assert.Equal($"/teams/{other}/sets/{added.Id}", import.AddedSetUrl);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_file_fills_the_empty_set_that_it_is_uploaded_in(bool isSameTeam)
+    {
+        var (member, team, _, set) = await Team();
+        var target = isSameTeam ? team : Guid.Parse((await member.CreatesTeam()).Split('/')[^1]);
+        var empty = (await Sets.Create(member.Id, target, NewSetForm.DefaultTitle, Cancel)).Value;
+
+        await Import(member, target, (await Folders.Export(member.Id, team, set, Cancel))!, empty);
+
+        var filled = (await Sets.Find(member.Id, target, empty, Cancel))!;
+        Assert.Equal(("Senior *backend* engineer", 5), (filled.Title, filled.Draft.Questions));
+        Assert.Equal(isSameTeam ? 2 : 1, (await Sets.ListForTeam(member.Id, target, Cancel))!.Count);
     }
 
     [Fact]
@@ -256,6 +289,13 @@ public sealed class SetFolderTests(SmallApp app)
 
     private async Task<ImmutableSortedDictionary<string, string>> Download(Member member, Guid team, Guid set) =>
         MarkdownFolder.Read(new MemoryStream((await Folders.Export(member.Id, team, set, Cancel))!), "set.md").Files;
+
+    private async Task<Guid> AddSet(Member member, Guid team, string title)
+    {
+        var section = new SetSection("Core", 1, 5, IsShuffled: false, [new FixedPart("replication/claim")]);
+        var draft = new SetDraft(title, new SetDefinition([section], []));
+        return (await app.Services.GetRequiredService<SetImports>().Save(member.Id, team, draft, Cancel)).Value;
+    }
 
     private async Task AddRowAndEdit(Member member, Guid team, string own, Guid set)
     {

@@ -25,6 +25,9 @@ public sealed class TeamQuestionImport
     /// <summary>The number of existing questions that changed.</summary>
     public int UpdatedCount => Changes.Length - AddedCount;
 
+    /// <summary>The ID of the set that came with the questions, if any.</summary>
+    public Guid? SetId => Set?.Id;
+
     internal SavedSet? Set { get; init; }
 
     internal Guid TeamId { get; }

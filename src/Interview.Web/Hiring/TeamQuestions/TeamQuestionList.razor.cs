@@ -83,12 +83,14 @@ public sealed partial class TeamQuestionList(
             return;
         }
 
-        Snackbar.OfferUndo(message, async () =>
+        Snackbar.OfferUndo(message, Undo, import.AddedSetUrl);
+
+        async Task Undo()
         {
             Snackbar.Add(await import.Undo());
             await Load();
             StateHasChanged();
-        });
+        }
     }
 
     private async Task Load()

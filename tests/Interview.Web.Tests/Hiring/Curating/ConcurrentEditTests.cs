@@ -58,6 +58,64 @@ public sealed class ConcurrentEditTests(SmallApp app)
         Assert.Contains(kept, await LoadText(mine), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("Explanation", "Mine.", "Theirs?\n\n- [ ] A mutex\n- [x] A lease\n\n## Why\n\nMine.")]
+    [InlineData("Option 2", "Mine", "Theirs?\n\n- [ ] A mutex\n- [x] Mine")]
+    public async Task Using_theirs_keeps_what_I_wrote_in_other_fields(string field, string text, string kept)
+    {
+        await using var mine = await Workspace.Open(app, Own);
+        await using var theirs = mine.OpenAgain();
+        await theirs.Fill("Question", "Theirs?");
+        await mine.Fill("Question", "Mine?");
+        await mine.Fill(field, text);
+
+        await mine.Press("Use theirs");
+
+        Assert.Contains(kept, await LoadText(mine), StringComparison.Ordinal);
+        await mine.Expect(".question-text .rendered", "Theirs?");
+        await mine.Expect(".save-status", "Saved");
+    }
+
+    [Fact]
+    public async Task Using_theirs_keeps_the_other_fields_that_a_browser_restored()
+    {
+        await using var set = await Workspace.Open(app, Own);
+        var basis = set.Page.Find("[name=basis]").GetAttribute("value")!;
+        await set.Fill("Question", "Newer?");
+        await using var restored = set.OpenAgain();
+        await restored.Change("[name=basis]", basis);
+        await restored.Fill("Question", "Typed before the crash?");
+        await restored.Fill("Explanation", "Mine.");
+
+        await restored.Press("Use theirs");
+
+        Assert.Matches(@"(?s)\nNewer\?\n.*## Why\n\nMine\.", await LoadText(set));
+    }
+
+    [Theory]
+    [InlineData("Use theirs", "Theirs?")]
+    [InlineData("Keep mine", "Mine?")]
+    public async Task A_conflict_in_a_question_without_a_form_spares_its_other_sections(string choice, string prompt)
+    {
+        await using var mine = await Workspace.Open(
+            app,
+            "---\ntitle: Locks\nkind: cloze\ntopic: replication/quorum\nlevel: 2\n---\n\n"
+                + "Which lock is a {{lease}}.\n\n## Why\n\nOld.\n");
+        await using var theirs = mine.OpenAgain();
+        var text = mine.Page.Find("[name=text]").GetAttribute("value")!;
+        await theirs.Fill("text", Replace(text, "Which", "Theirs?") + "\n## Follow-ups\n\n- Theirs.\n");
+        await mine.Fill("text", Replace(Replace(text, "Which", "Mine?"), "Old.", "Mine."));
+
+        await mine.Press(choice);
+
+        var saved = await LoadText(mine);
+        Assert.Contains($"\n{prompt} lock is a", saved, StringComparison.Ordinal);
+        Assert.EndsWith("## Why\n\nMine.\n\n## Follow-ups\n\n- Theirs.\n", saved, StringComparison.Ordinal);
+
+        static string Replace(string text, string old, string next) =>
+            text.Replace(old, next, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Keeping_mine_asks_again_if_the_text_has_changed_again()
     {
@@ -119,9 +177,10 @@ public sealed class ConcurrentEditTests(SmallApp app)
     }
 
     [Theory]
-    [InlineData("Option 2", "expires?\n\n- [ ] A mutex\n- [ ] Mine\n- [x] A lease")]
-    [InlineData("Question", "Mine\n\n- [ ] A latch\n- [x] A lease")]
-    public async Task A_restored_text_stays_with_the_options_that_it_was_typed_beside(string field, string kept)
+    [InlineData("Option 2", "expires?\n\n- [ ] A mutex\n- [ ] Mine\n- [x] A lease", true)]
+    [InlineData("Question", "Mine\n\n- [ ] A latch\n- [x] A lease", false)]
+    public async Task A_restored_text_stays_with_the_options_that_it_was_typed_beside(
+        string field, string kept, bool isConflict)
     {
         await using var set =
             await Workspace.Open(app, "Which lock expires?\n- [ ] A mutex\n- [ ] A latch\n- [x] A lease");
@@ -131,7 +190,10 @@ public sealed class ConcurrentEditTests(SmallApp app)
 
         await restored.Change("[name=basis]", basis);
         await restored.Fill(field, "Mine");
-        await restored.Press("Keep mine");
+        if (isConflict)
+        {
+            await restored.Press("Keep mine");
+        }
 
         Assert.Contains(kept, await LoadText(set), StringComparison.Ordinal);
     }

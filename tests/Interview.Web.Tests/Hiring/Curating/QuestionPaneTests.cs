@@ -42,6 +42,44 @@ public sealed class QuestionPaneTests(SmallApp app)
         Assert.Contains("- [ ] A mutex\n- [x] A lease\n- [ ] A latch", await LoadText(set), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Each_of_two_removed_options_has_its_own_Undo()
+    {
+        await using var set = await Workspace.Open(app, $"{Own}\n- [ ] A latch\n- [ ] A flag");
+        await set.Press("Remove option 3");
+        await set.Press("Remove option 3");
+
+        await set.Undo("A flag");
+        await set.Undo("A latch");
+
+        await set.Expect(".save-status", "Saved");
+        Assert.Contains("- [x] A lease\n- [ ] A latch\n- [ ] A flag", await LoadText(set), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_removed_option_comes_back_after_another_row_was_opened(bool returns)
+    {
+        await using var set = await Workspace.Open(app, $"{Own}\n- [ ] A latch", "replication/overlap");
+        await set.Press("Remove option 3");
+        await set.Press("Next question");
+        if (returns)
+        {
+            await set.Press("Previous question");
+            await set.Fill("Option 1", "A spinlock");
+        }
+
+        await set.Press("Undo");
+
+        await set.Page.WaitForElementAsync("[aria-label='Remove option 3']");
+        await set.Expect(".save-status", "Saved");
+        Assert.Contains(
+            $"- [ ] {(returns ? "A spinlock" : "A mutex")}\n- [x] A lease\n- [ ] A latch",
+            await LoadText(set),
+            StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("Remove option 1", 2)]
     [InlineData("Undo", 4)]

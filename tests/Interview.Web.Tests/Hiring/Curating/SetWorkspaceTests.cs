@@ -94,6 +94,26 @@ public sealed class SetWorkspaceTests(SmallApp app)
     }
 
     [Fact]
+    public async Task Each_of_two_removed_rows_has_its_own_Undo()
+    {
+        await using var set = await Workspace.Open(app, Own, Overlap, "replication/claim");
+        var before = (await set.LoadSet()).Sections[0].Parts;
+        for (var removed = 0; removed < 2; removed++)
+        {
+            await set.Press("More for this question");
+            await set.Press("Remove from the set");
+        }
+
+        await set.Undo("What W+R>N guarantees");
+        await set.Expect(".set-total", "2 questions");
+        await set.Undo("Which lock");
+
+        await set.Expect(".set-total", "3 questions");
+        await set.Expect(".save-status", "Saved");
+        Assert.Equal(before.AsEnumerable(), (await set.LoadSet()).Sections[0].Parts);
+    }
+
+    [Fact]
     public async Task Two_curators_keep_each_others_changes_and_are_asked_where_they_change_the_same()
     {
         await using var one = await Workspace.Open(app, Overlap, Own);

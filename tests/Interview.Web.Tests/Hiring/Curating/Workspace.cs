@@ -84,6 +84,12 @@ internal sealed class Workspace : LivePage<SetWorkspace>
         await Change(region, "");
     }
 
+    /// <summary>Chooses Undo in the notice that has the text.</summary>
+    public Task Undo(string text) => Page.InvokeAsync(() => Page.FindAll(".mud-snackbar")
+        .Single(notice => notice.TextContent.Contains(text, StringComparison.Ordinal))
+        .QuerySelector(".mud-snackbar-action-button")!
+        .ClickAsync());
+
     private sealed class HeldSlots(Job slow, Job fast) : IDisposable
     {
         public void Dispose()

@@ -25,6 +25,9 @@ public sealed record AddedImport(ImmutableArray<Question> Questions, string? Not
     /// <summary>Whether it saved a whole set. Then it has no questions to add to another.</summary>
     public bool IsSet { get; init; }
 
+    /// <summary>The address of the set that it added, if any.</summary>
+    public string? AddedSetUrl { get; init; }
+
     /// <summary>The copies that were made for the open set alone, by the IDs of their originals.</summary>
     public ImmutableDictionary<string, string> Copies { get; init; } = [];
 }

@@ -41,8 +41,12 @@ public sealed partial class ImportPanel
     protected override void OnParametersSet() => Draft.Session.FindSet = preview =>
         SetImportPlan.Create(preview, SetId) is { } plan ? plan.Set?.Replaces?.Id ?? Guid.Empty : SetId;
 
-    private static string DescribeSet(ImportedSet set) =>
-        set.Replaces is null ? $"Added the set “{set.Draft.Title}”." : $"Replaced the set “{set.Replaces.Title}”.";
+    private static string DescribeSet(ImportedSet set) => set.Replaces switch
+    {
+        null => $"Added the set “{set.Draft.Title}”.",
+        { Draft.Questions: 0 } => $"Imported the set “{set.Draft.Title}”.",
+        var replaced => $"Replaced the set “{replaced.Title}”.",
+    };
 
     private static string? DescribeRest(ImportPreview? preview) => preview switch
     {
@@ -106,7 +110,11 @@ public sealed partial class ImportPanel
         {
             Draft.Session.Clear();
             var message = $"{DescribeSet(set)} {string.Join(' ', ListNotes(import, preview: null))}".TrimEnd();
-            return new AddedImport([], message, () => Undo(import, rows)) { IsSet = true };
+            return new AddedImport([], message, () => Undo(import, rows))
+            {
+                IsSet = true,
+                AddedSetUrl = set.Replaces is null ? $"/teams/{Team.Id}/sets/{import.SetId}" : null,
+            };
         }
 
         var saved = rows.Zip(import.Ids, (row, id) => (Row: row, Question: row.Question with { Id = id })).ToList();

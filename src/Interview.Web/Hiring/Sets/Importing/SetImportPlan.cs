@@ -34,7 +34,8 @@ internal sealed class SetImportPlan
         }
 
         var read = new ImportedSet(new SetDraft(file.Title, file.Set));
-        var target = FindTarget(file, read.MapQuestions(id => FindRow(id)?.Match?.Existing.Id ?? id).Draft.Definition);
+        var matched = read.MapQuestions(id => FindRow(id)?.Match?.Existing.Id ?? id).Draft.Definition;
+        var target = FindTarget(file, ListRows(matched), openSet);
         if (target is not null && openSet is not null && target.Id != openSet)
         {
             Problems.Add($"This file is for “{target.Title}”. To replace that set, open it and upload the file there.");
@@ -60,7 +61,7 @@ internal sealed class SetImportPlan
     /// <summary>Lists the changes to the title and the rows of the set that's replaced, as sentences.</summary>
     public List<string> DescribeChanges(QuestionBank bank)
     {
-        if (Set is not { Replaces: { } stored, Draft: var (title, definition) })
+        if (Set is not { Replaces: { Draft.Questions: > 0 } stored, Draft: var (title, definition) })
         {
             return [];
         }
@@ -100,14 +101,32 @@ internal sealed class SetImportPlan
         return new SetSnapshot(set, [.. items]);
     }
 
-    /// <summary>
-    /// Finds the set with the file's ID or, in another team, the one with its title.
-    /// </summary>
-    private SetOverview? FindTarget(SetMarkdown file, SetDefinition matched)
+    /// <summary>Finds the set that the file replaces, or returns null if the file adds a set.</summary>
+    /// <remarks>A set that came from this file has another ID. Its title alone doesn't show that it did.</remarks>
+    /// <param name="rows">The file's rows, with the team's IDs for the questions that it already has.</param>
+    private SetOverview? FindTarget(SetMarkdown file, List<SetPart> rows, Guid? openSet)
     {
-        var rows = ListRows(matched);
-        return _preview.Existing.Sets.FirstOrDefault(set => set.Id == file.Id)
-            ?? _preview.Existing.Sets.Where(set => set.Title == file.Title && !set.IsArchived).MaxBy(CountShared);
+        var sets = _preview.Existing.Sets;
+        var open = sets.FirstOrDefault(set => set.Id == openSet);
+        if (open is { Draft.Questions: 0 })
+        {
+            return open;
+        }
+
+        if (sets.FirstOrDefault(set => set.Id == file.Id) is { } original)
+        {
+            return original;
+        }
+
+        if (open?.Title == file.Title && CountShared(open) > 0)
+        {
+            return open;
+        }
+
+        // The member hasn't chosen any of these sets, so the file mustn't take a row from one.
+        return sets.Where(set => set.Title == file.Title && !set.IsArchived)
+            .Where(set => CountShared(set) == ListRows(set.Draft).Count)
+            .MaxBy(CountShared);
 
         int CountShared(SetOverview set) => ListRows(set.Draft).Count(row => rows.Exists(row.AsksSame));
     }

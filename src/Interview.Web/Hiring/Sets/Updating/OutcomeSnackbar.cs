@@ -14,7 +14,6 @@ internal static class OutcomeSnackbar
         Func<Task<TeamOutcome>>? undo = null)
     {
         await context.Reload();
-        snackbar.Clear();
         if (outcome != TeamOutcome.Succeeded)
         {
             snackbar.ShowRefusal(outcome);

@@ -63,12 +63,7 @@ public sealed partial class UpdateDialog
     }
 
     /// <inheritdoc/>
-    protected override Task OnInitializedAsync()
-    {
-        // An earlier message would cover the buttons.
-        Snackbar.Clear();
-        return Load();
-    }
+    protected override Task OnInitializedAsync() => Load();
 
     private async Task Load()
     {

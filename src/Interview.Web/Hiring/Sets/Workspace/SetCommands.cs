@@ -3,6 +3,7 @@ using Interview.Data.Hiring.Sets;
 using Interview.Playback.Formatting;
 using Interview.Questions;
 using Interview.Web.Hiring.Sets.Adding;
+using Interview.Web.Hiring.Sets.Importing;
 using Interview.Web.Hiring.TeamQuestions.Editing;
 using MudBlazor;
 
@@ -45,7 +46,8 @@ internal sealed class SetCommands(
             await state.ReloadQuestions();
             var parts = ListNewParts(added).Select(part => part with { Points = row.Points });
             var set = FindAgain(row) is { } current ? state.Set.Replace(current, parts) : state.Set.Append(parts);
-            await ChangeWithUndo(set, $"Replaced. {added.Import?.Note}", added.Import?.Undo);
+            var message = $"Replaced {SnackbarExtensions.Quote(row.Title)}. {added.Import?.Note}";
+            await ChangeWithUndo(set, message, added.Import);
         }
     }
 
@@ -133,19 +135,30 @@ internal sealed class SetCommands(
     {
         state.Selection.IsOpen = false;
         state.Selection.NeedsFocus = true;
-        return ChangeWithUndo(state.Set.Replace(row), "Removed.");
+        return ChangeWithUndo(state.Set.Replace(row), $"Removed {SnackbarExtensions.Quote(row.Title)}.");
+    }
+
+    /// <summary>Opens a question, and puts back what was removed from it.</summary>
+    public async Task PutBack(string questionId, RemovedFormRow removed)
+    {
+        // The pane that removed it may be closed, or a newer one may have taken its place.
+        await state.Panes[questionId].PutBack(removed);
+        if (state.Questions.Labels.FindQuestion(questionId) is { } question)
+        {
+            await state.Select(selection => selection.OpenInRow(question));
+        }
     }
 
     /// <summary>Applies an edit. Undoing it keeps what anyone has changed since.</summary>
-    /// <param name="undoMore">Undoes what came with the edit, and returns a message.</param>
-    public async Task ChangeWithUndo(SetDefinition set, string message, Func<Task<string>>? undoMore = null)
+    /// <param name="import">The import that came with the edit, which is undone with it.</param>
+    public async Task ChangeWithUndo(SetDefinition set, string message, AddedImport? import = null)
     {
         var before = state.Editing.Draft;
         var after = before with { Definition = set };
         await state.Change(after);
         if (state.Editing is { Problem: null, Refused: null })
         {
-            snackbar.OfferUndo(message, Undo);
+            snackbar.OfferUndo(message, Undo, import?.AddedSetUrl);
         }
 
         async Task Undo()
@@ -158,9 +171,9 @@ internal sealed class SetCommands(
             }
 
             await state.Change(merge.Draft);
-            if (undoMore is not null)
+            if (import is not null)
             {
-                await UndoImport(undoMore);
+                await UndoImport(import.Undo);
             }
         }
     }
@@ -184,7 +197,7 @@ internal sealed class SetCommands(
         await (added.Import is null ? state.ReloadQuestions() : state.Reload());
         if (added is { Import.IsSet: true, Questions.IsEmpty: true })
         {
-            snackbar.OfferUndo(added.Import.Note!, () => UndoImport(added.Import.Undo));
+            snackbar.OfferUndo(added.Import.Note!, () => UndoImport(added.Import.Undo), added.Import.AddedSetUrl);
             return;
         }
 
@@ -198,7 +211,7 @@ internal sealed class SetCommands(
             message += $" A set can ask up to {SelectionSets.MaxQuestions}. You can find the rest under Bank.";
         }
 
-        await ChangeWithUndo(set.Append(fitting), message, added.Import?.Undo);
+        await ChangeWithUndo(set.Append(fitting), message, added.Import);
         await state.Select(selection => selection.Select(state.Rows.LastOrDefault()));
     }
 

@@ -14,10 +14,15 @@ namespace Interview.Web.Hiring.TeamQuestions.Editing;
 
 /// <summary>Shows one question for as long as it lives, so it needs a key.</summary>
 public sealed partial class QuestionPane(TeamQuestionStore questionStore, IDialogService dialogs, ISnackbar snackbar)
+    : IDisposable
 {
     private bool _isOwn;
     private bool _editsAllSets;
     private bool _isCopying;
+    private bool _isClosed;
+
+    /// <summary>The copy that took the member's edits in the question's place, if any.</summary>
+    private string? _copyId;
 
     /// <summary>The set in which the browser's draft was begun, if it waits for a choice of sets.</summary>
     private Guid? _draftSet;
@@ -57,6 +62,9 @@ public sealed partial class QuestionPane(TeamQuestionStore questionStore, IDialo
     /// <summary>Raised when <see cref="IsSaving"/> may have changed.</summary>
     [Parameter] public EventCallback SavingChanged { get; set; }
 
+    /// <summary>Undoes a removal in the question with the given ID, for a page that opens and closes panes.</summary>
+    [Parameter] public Func<string, RemovedFormRow, Task>? UndoRemoval { get; set; }
+
     /// <summary>Whether an edit is on its way to the database. A save that has thrown never arrives.</summary>
     internal bool IsSaving => _isCopying || !Session.Saving.IsCompletedSuccessfully;
 
@@ -89,12 +97,16 @@ public sealed partial class QuestionPane(TeamQuestionStore questionStore, IDialo
 
     private bool IsDraftFromHere => CanCopy && (_draftSet ?? SetId) == SetId;
 
-    /// <summary>What the browser keeps with its draft: the edited text, a held edit's set, and the answer.</summary>
+    /// <summary>
+    /// What the browser keeps with its draft: the edited text's hash, a held edit's set, the answer, and the fields'
+    /// hashes.
+    /// </summary>
     private string Basis => string.Join(
         ' ',
         Session.BasisHash,
         NeedsScope ? _draftSet ?? SetId : null,
-        Uri.EscapeDataString(Form?.DescribeAnswer() ?? ""));
+        Uri.EscapeDataString(Form?.DescribeAnswer() ?? ""),
+        Session.FieldHashes);
 
     private string EditingHint =>
         OtherTitles.Count == 0 ? "Click any text to edit" : $"Also in {Prose.FormatList(OtherTitles)}";
@@ -113,6 +125,37 @@ public sealed partial class QuestionPane(TeamQuestionStore questionStore, IDialo
 
         // No edit can fix a question that's retired or gone, so that mustn't block the page.
         return Session is { IsPending: false, Outcome: TeamOutcome.Succeeded or TeamOutcome.NotFound };
+    }
+
+    /// <inheritdoc/>
+    public void Dispose() => _isClosed = true;
+
+    /// <summary>Puts back a removed option or rubric point, and saves the question.</summary>
+    internal async Task PutBack(RemovedFormRow removed)
+    {
+        if (_isClosed)
+        {
+            // The question may have changed since. The removal was saved for all sets, and so is this.
+            await Session.Saving;
+            await Load();
+            _editsAllSets = true;
+        }
+
+        if (Session.Draft.Form is null)
+        {
+            Session.Draft.TryShowForm();
+        }
+
+        if (removed.PutBack(Form) is { } problem)
+        {
+            snackbar.Add(problem, Severity.Error);
+            return;
+        }
+
+        if (!await Save() && _isClosed)
+        {
+            snackbar.Add("That can't be undone here. Open the question, and restore it from its history.");
+        }
     }
 
     /// <summary>With a question's ID, this is the key under which the browser keeps a member's unsaved text.</summary>
@@ -165,10 +208,14 @@ public sealed partial class QuestionPane(TeamQuestionStore questionStore, IDialo
         return !IsRefused;
     }
 
+    private Task Undo(RemovedFormRow removed) =>
+        UndoRemoval is null ? PutBack(removed) : UndoRemoval(_copyId ?? Question.Id, removed);
+
     private void RestoreBasis(string? basis)
     {
         var parts = (basis ?? "").Split(' ');
-        Session.RestoreBasis(parts[0], Uri.UnescapeDataString(parts.ElementAtOrDefault(2) ?? ""));
+        Session.RestoreBasis(
+            parts[0], Uri.UnescapeDataString(parts.ElementAtOrDefault(2) ?? ""), parts.ElementAtOrDefault(3) ?? "");
         _draftSet ??= parts is [_, var set, ..] && Guid.TryParse(set, out var id) ? id : null;
     }
 
@@ -209,6 +256,7 @@ public sealed partial class QuestionPane(TeamQuestionStore questionStore, IDialo
         var outcome = copy is null ? TeamOutcome.NotFound : await Session.SaveAs(copy);
         if (outcome == TeamOutcome.Succeeded)
         {
+            _copyId = copy!.Id;
             await Load();
             await Copied.InvokeAsync(copy);
         }
@@ -225,6 +273,15 @@ public sealed partial class QuestionPane(TeamQuestionStore questionStore, IDialo
     {
         Session.AllowOverwrite();
         return Save();
+    }
+
+    private async Task UseTheirs()
+    {
+        await Session.Saving;
+        await Session.UseTheirs();
+        _opened = Session.TeamQuestion;
+        await Save();
+        await Saved.InvokeAsync();
     }
 
     private Task<bool> Reset(string source)

@@ -8,11 +8,14 @@ namespace Interview.Web.Hiring.TeamQuestions.Editing;
 /// <summary>Adds and removes a question's options, or its rubric points.</summary>
 public abstract class RowListEditor : DeferredComponent, IDisposable
 {
-    private Snackbar? _undoNotice;
+    private readonly List<Snackbar> _ownNotices = [];
 
     [Parameter, EditorRequired] public required QuestionForm Form { get; set; }
 
     [Parameter] public EventCallback Changed { get; set; }
+
+    /// <summary>Undoes a removal, even after this editor has closed. A new question's editor has none.</summary>
+    [Parameter] public Func<RemovedFormRow, Task>? UndoRemoval { get; set; }
 
     /// <summary>The number of rows that are shown. The rest are empty.</summary>
     protected int Count { get; set; }
@@ -23,18 +26,14 @@ public abstract class RowListEditor : DeferredComponent, IDisposable
 
     [Inject] private ISnackbar Snackbar { get; set; } = null!;
 
-    /// <summary>Takes back the offer to undo, which needs this editor. The history still has the row.</summary>
+    /// <summary>Takes back the offers to undo that need this editor.</summary>
     public void Dispose()
     {
-        if (_undoNotice is not null)
-        {
-            Snackbar.Remove(_undoNotice);
-        }
-
+        _ownNotices.ForEach(Snackbar.Remove);
         GC.SuppressFinalize(this);
     }
 
-    /// <summary>A colleague's edit can add rows.</summary>
+    /// <summary>A colleague's edit can add rows, and so can Undo.</summary>
     protected override void OnParametersSet() =>
         Count = Math.Max(Count, Rows.ToList().FindLastIndex(row => row.HasContent) + 1);
 
@@ -43,28 +42,35 @@ public abstract class RowListEditor : DeferredComponent, IDisposable
     protected Task Remove(int index)
     {
         var row = Rows[index];
-        Rows = Rows.RemoveAt(index).Add(new QuestionFormRow());
-        Count--;
         if (row.HasContent)
         {
-            _undoNotice = Snackbar.OfferUndo("Removed.", () => InvokeAsync(() => Insert(row, index)));
+            OfferUndo(row);
         }
 
+        Rows = Rows.RemoveAt(index).Add(new QuestionFormRow());
+        Count--;
         return Changed.InvokeAsync();
     }
 
-    private Task Insert(QuestionFormRow row, int index)
+    private void OfferUndo(QuestionFormRow row)
     {
-        if (Rows.LastOrDefault(other => !other.HasContent) is not { } spare)
+        var removed = new RemovedFormRow(Form, row);
+        var undo = UndoRemoval ?? PutBack;
+        var message = $"Removed {SnackbarExtensions.Quote(row.HasText ? row.Text : row.Note)}.";
+        var notice = Snackbar.OfferUndo(message, () => InvokeAsync(() => undo(removed)));
+        if (UndoRemoval is null && notice is not null)
         {
-            Snackbar.Add("That can't be undone, because the list is full.", Severity.Error);
-            return Task.CompletedTask;
+            _ownNotices.Add(notice);
+        }
+    }
+
+    private Task PutBack(RemovedFormRow removed)
+    {
+        if (removed.PutBack(Form) is { } problem)
+        {
+            Snackbar.Add(problem, Severity.Error);
         }
 
-        // Another option may have become the only correct one.
-        row.IsCorrect &= Form.Kind != QuestionForm.SingleChoice || !Rows.Any(other => other.IsCorrect);
-        Rows = Rows.Remove(spare).Insert(index, row);
-        Count = Math.Min(Count + 1, Rows.Length);
         return Changed.InvokeAsync();
     }
 }

@@ -17,7 +17,9 @@ internal sealed class TeamQuestionEditSession(
     private string _basis = "";
     private string _savedText = "";
     private string? _overwritable;
-    private bool _isRestoredFromOlderText;
+
+    /// <summary>If the browser restored edits to an older text, the hashes of that text's fields.</summary>
+    private string[]? _olderHashes;
     private QuestionForm? _earlierAnswer;
     private DateTimeOffset _openedAt;
 
@@ -45,41 +47,34 @@ internal sealed class TeamQuestionEditSession(
     /// <summary>Identifies the text that's being edited. The browser keeps it with what isn't saved yet.</summary>
     public string BasisHash { get; private set; } = "";
 
+    /// <summary>Identifies each field of that text, so that restored edits can be merged with newer ones.</summary>
+    public string FieldHashes { get; private set; } = "";
+
     /// <summary>Whether the stored question also has a colleague's edits, which the draft doesn't show.</summary>
     /// <remarks>They stay out of the draft, where they could replace typing that hasn't arrived yet.</remarks>
     public bool HasUnseenEdits { get; private set; }
 
     /// <summary>Whether the draft has another key than the text that it began with.</summary>
-    public bool HasNewKey => Draft.Form is { } form && ReadForm(_basis) is { } basis && !form.HasSameKey(basis);
+    public bool HasNewKey => Draft.Form is { } form && Read(_basis).Form is { } basis && !form.HasSameKey(basis);
 
     /// <summary>A task that completes when all edits so far have been processed.</summary>
     public Task Saving { get; private set; } = Task.CompletedTask;
 
-    public async Task Open(Guid user, Guid team, TeamQuestion teamQuestion)
+    public Task Open(Guid user, Guid team, TeamQuestion teamQuestion)
     {
         _user = user;
         _team = team;
-        TeamQuestion = teamQuestion;
-        Outcome = TeamOutcome.Succeeded;
-        IsPending = false;
-        HasUnseenEdits = false;
-        _openedAt = time.GetUtcNow();
-        Draft = new QuestionDraft(TeamQuestionText.WithoutId(teamQuestion.LatestSource));
-        _savedText = Draft.GetText();
-
-        // This text may be a colleague's, which an edit to an earlier one mustn't replace.
-        _seenHashes.Clear();
-        SetBasis(teamQuestion.LatestSource);
-        Checked = await checker.Check(user, teamQuestion.Question.Id, Draft);
+        return Open(teamQuestion, Read(teamQuestion.LatestSource));
     }
 
     /// <summary>Notes which text the browser's unsaved edits were made to, such as before a crash.</summary>
     /// <param name="answer">The answer that the page showed then, as Markdown, or empty.</param>
-    public void RestoreBasis(string hash, string answer)
+    /// <param name="fieldHashes">That text's <see cref="FieldHashes"/>. Without them, every edit conflicts.</param>
+    public void RestoreBasis(string hash, string answer, string fieldHashes)
     {
-        if (!_isRestoredFromOlderText && !_seenHashes.Contains(hash))
+        if (_olderHashes is null && !_seenHashes.Contains(hash))
         {
-            _isRestoredFromOlderText = true;
+            _olderHashes = fieldHashes.Split(',');
             _earlierAnswer = QuestionFormParser.Parse(answer);
         }
     }
@@ -87,7 +82,7 @@ internal sealed class TeamQuestionEditSession(
     public Task Save()
     {
         // The browser has restored all of its fields by the first save.
-        if (_earlierAnswer is not null && Draft.Form is not null && ReadForm(_basis) is { } loaded)
+        if (_earlierAnswer is not null && Draft.Form is not null && Read(_basis).Form is { } loaded)
         {
             RestoredAnswer.Rebase(Draft.Form, loaded, _earlierAnswer);
         }
@@ -98,7 +93,7 @@ internal sealed class TeamQuestionEditSession(
     }
 
     /// <summary>Replaces the draft. The caller saves it.</summary>
-    public void Reset(string source) => Draft = new QuestionDraft(TeamQuestionText.WithoutId(source));
+    public void Reset(string source) => Draft = Read(source);
 
     /// <summary>Lets the next save put the member's edits over the text that a conflict has shown.</summary>
     public void AllowOverwrite()
@@ -109,6 +104,9 @@ internal sealed class TeamQuestionEditSession(
         _openedAt = time.GetUtcNow();
     }
 
+    /// <summary>Gives up the member's edits only in the fields that conflict. The caller saves the others.</summary>
+    public Task UseTheirs() => Open(TeamQuestion, Merge(Draft, TeamQuestion).UsingTheirs);
+
     /// <summary>Saves the draft as an edit of a copy, which has the text that the member began with.</summary>
     public async Task<TeamOutcome> SaveAs(Question copy)
     {
@@ -117,7 +115,23 @@ internal sealed class TeamQuestionEditSession(
         return await Retries.Run(() => Write(copy.Id, copy.Source, draft));
     }
 
-    private static QuestionForm? ReadForm(string source) => new QuestionDraft(TeamQuestionText.WithoutId(source)).Form;
+    private static QuestionDraft Read(string source) => new(TeamQuestionText.WithoutId(source));
+
+    private async Task Open(TeamQuestion teamQuestion, QuestionDraft draft)
+    {
+        TeamQuestion = teamQuestion;
+        Outcome = TeamOutcome.Succeeded;
+        IsPending = false;
+        HasUnseenEdits = false;
+        _openedAt = time.GetUtcNow();
+        Draft = draft;
+        _savedText = Read(teamQuestion.LatestSource).GetText();
+
+        // This text may be a colleague's, which an edit to an earlier one mustn't replace.
+        _seenHashes.Clear();
+        SetBasis(teamQuestion.LatestSource);
+        Checked = await checker.Check(_user, teamQuestion.Question.Id, Draft);
+    }
 
     private async Task SaveAfter(Task previous)
     {
@@ -131,7 +145,7 @@ internal sealed class TeamQuestionEditSession(
 
         if (text == _savedText && TeamQuestion.IncompleteSource is null && Outcome == TeamOutcome.Succeeded)
         {
-            _isRestoredFromOlderText = false;
+            _olderHashes = null;
             return;
         }
 
@@ -141,22 +155,22 @@ internal sealed class TeamQuestionEditSession(
     private async Task SaveDraft(string text)
     {
         // The member keeps typing, so read all of the draft before the first await.
-        var merged = Draft.Copy();
+        var mine = Draft.Copy();
         Checked = await checker.Check(_user, TeamQuestion.Question.Id, Draft);
 
         // No stored text is empty, so that basis conflicts with any text but the one that's being saved.
-        var outcome = await WriteAndReload(_isRestoredFromOlderText ? "" : _basis, Checked);
+        var outcome = await WriteAndReload(_olderHashes is null ? _basis : "", Checked);
         var hasUnseenEdits = false;
         if (outcome == TeamOutcome.EditConflict)
         {
-            var isMerged = TryMerge(merged);
-            var result = await checker.Check(_user, TeamQuestion.Question.Id, merged);
+            var merge = Merge(mine, TeamQuestion);
+            var result = await checker.Check(_user, TeamQuestion.Question.Id, merge.KeepingMine);
             SavedSource = result.Source;
-            if (isMerged || TeamQuestion.LatestSource == _overwritable)
+            if (!merge.HasConflict || TeamQuestion.LatestSource == _overwritable)
             {
                 outcome = await WriteAndReload(TeamQuestion.LatestSource, result);
                 Checked = Checked with { Problem = result.Problem };
-                hasUnseenEdits = merged.GetText() != text;
+                hasUnseenEdits = merge.KeepingMine.GetText() != text;
             }
         }
 
@@ -170,19 +184,8 @@ internal sealed class TeamQuestionEditSession(
         }
     }
 
-    /// <summary>Takes a colleague's other fields into a copy of the draft. Returns false after a conflict.</summary>
-    private bool TryMerge(QuestionDraft copy)
-    {
-        var basis = ReadForm(_basis);
-        var theirs = ReadForm(TeamQuestion.LatestSource);
-        if (basis is null || theirs is null || (copy.Form is null && !copy.TryShowForm()))
-        {
-            return false;
-        }
-
-        var merge = QuestionFormMerge.Apply(basis, theirs, copy.Form!);
-        return !merge.HasConflict && !_isRestoredFromOlderText;
-    }
+    private QuestionMerge Merge(QuestionDraft mine, TeamQuestion theirs) =>
+        QuestionMerge.Compute(Read(_basis), Read(theirs.LatestSource), mine, _olderHashes);
 
     private async Task<TeamOutcome> WriteAndReload(string basis, CheckedDraft draft)
     {
@@ -200,8 +203,9 @@ internal sealed class TeamQuestionEditSession(
     private void SetBasis(string source)
     {
         _basis = source;
-        _isRestoredFromOlderText = false;
+        _olderHashes = null;
         BasisHash = Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(source)));
+        FieldHashes = string.Join(',', QuestionMerge.ListHashes(Read(source)));
         _seenHashes.Add(BasisHash);
     }
 }

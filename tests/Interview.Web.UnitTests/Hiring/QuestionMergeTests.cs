@@ -2,7 +2,7 @@ using Interview.Web.Hiring.TeamQuestions.Editing;
 
 namespace Interview.Web.UnitTests.Hiring;
 
-public sealed class QuestionFormMergeTests
+public sealed class QuestionMergeTests
 {
     private const string Locks = """
         ---
@@ -23,27 +23,27 @@ public sealed class QuestionFormMergeTests
     public void Marking_an_option_that_a_colleague_typed_over_is_a_conflict()
     {
         var (theirs, mine) = (Open(), Open());
-        theirs.Options[2].Text = "A lock that never expires";
-        mine.SetCorrectOptions([2]);
+        theirs.Form!.Options[2].Text = "A lock that never expires";
+        mine.Form!.SetCorrectOptions([2]);
 
-        var merge = QuestionFormMerge.Apply(Open(), theirs, mine);
+        var merge = QuestionMerge.Compute(Open(), theirs, mine);
 
         Assert.True(merge.HasConflict);
-        Assert.Equal("A semaphore", mine.Options.Single(option => option.IsCorrect).Text);
+        Assert.Equal("A semaphore", merge.KeepingMine.Form!.Options.Single(option => option.IsCorrect).Text);
     }
 
     [Fact]
     public void A_new_number_and_a_colleagues_new_unit_are_a_conflict()
     {
         var text = "---\nkind: numeric\nanswer: 20\nunit: ms\n---\n\nHow long is the lease?";
-        var theirs = QuestionFormParser.Parse(text.Replace("unit: ms", "unit: s", StringComparison.Ordinal))!;
-        var mine = QuestionFormParser.Parse(text)!;
-        mine.Number = "500";
+        var theirs = new QuestionDraft(text.Replace("unit: ms", "unit: s", StringComparison.Ordinal));
+        var mine = new QuestionDraft(text);
+        mine.Form!.Number = "500";
 
-        var merge = QuestionFormMerge.Apply(QuestionFormParser.Parse(text)!, theirs, mine);
+        var merge = QuestionMerge.Compute(new QuestionDraft(text), theirs, mine);
 
         Assert.True(merge.HasConflict);
-        Assert.Contains("unit: ms", mine.ToMarkdown(), StringComparison.Ordinal);
+        Assert.Contains("unit: ms", merge.KeepingMine.GetText(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -55,20 +55,22 @@ public sealed class QuestionFormMergeTests
             var (theirs, mine) = (Edit(Open(), random), Edit(Open(), random));
             var (before, theirAnswer, myAnswer) = (ReadAnswer(Open()), ReadAnswer(theirs), ReadAnswer(mine));
 
-            var merge = QuestionFormMerge.Apply(Open(), theirs, mine);
+            var merge = QuestionMerge.Compute(Open(), theirs, mine);
 
-            Assert.Equal(myAnswer == before ? theirAnswer : myAnswer, ReadAnswer(mine));
+            Assert.Equal(myAnswer == before ? theirAnswer : myAnswer, ReadAnswer(merge.KeepingMine));
+            Assert.Equal(theirAnswer == before ? myAnswer : theirAnswer, ReadAnswer(merge.UsingTheirs));
             Assert.Equal(myAnswer != before && theirAnswer != before && myAnswer != theirAnswer, merge.HasConflict);
         }
     }
 
-    private static QuestionForm Open() => QuestionFormParser.Parse(Locks)!;
+    private static QuestionDraft Open() => new(Locks);
 
     /// <summary>No edit changes anything but the answer, so the whole text stands for it.</summary>
-    private static string ReadAnswer(QuestionForm form) => form.ToMarkdown();
+    private static string ReadAnswer(QuestionDraft draft) => draft.Form!.ToMarkdown();
 
-    private static QuestionForm Edit(QuestionForm form, Random random)
+    private static QuestionDraft Edit(QuestionDraft draft, Random random)
     {
+        var form = draft.Form!;
         for (var edits = random.Next(3); edits > 0; edits--)
         {
             var (row, text) = (random.Next(4), $"Text {random.Next(3)}");
@@ -85,6 +87,6 @@ public sealed class QuestionFormMergeTests
             choices[random.Next(choices.Length)]();
         }
 
-        return form;
+        return draft;
     }
 }
