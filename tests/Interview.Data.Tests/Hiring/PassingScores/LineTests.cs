@@ -26,7 +26,9 @@ public abstract class LineTests(Database database)
         Assert.Equal(
             [6, 6, 10], Enum.GetValues<ScoreGroup>().Select(group => first.Ranking.Count(c => c.Group == group)));
         Assert.All(first.Ranking, candidate => Assert.True(candidate.IsFinal));
-        Assert.Equal("Paxos", first.Statistics.Items[0].CommonMistake?.Text.Plain);
+
+        // Many strong candidates chose a second answer, but among 22 people, chance can explain that.
+        Assert.All(first.Statistics.Items, item => Assert.Null(item.CommonMistake));
 
         var both = new CorrectionRequest(doubted.ContentHash, "") { Key = new HashSet<int> { 0, 1 } };
         var preview = (await round.Previews(both))!;
@@ -39,7 +41,6 @@ public abstract class LineTests(Database database)
         var corrected = await round.Overview();
         Assert.Equal(.862, corrected.Scale.Reliability!.Value, .0005);
         Assert.Equal(Decision.Open, corrected.Ranking.Single(candidate => candidate.Id == udo).Decision);
-        Assert.All(corrected.Statistics.Items, item => Assert.Null(item.CommonMistake));
 
         Assert.Equal(TeamOutcome.Succeeded, await round.Undoes(doubted, 1));
         Assert.Equal(first.Ranking, (await round.Overview()).Ranking.AsEnumerable());
