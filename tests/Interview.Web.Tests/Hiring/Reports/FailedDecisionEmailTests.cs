@@ -31,7 +31,7 @@ public sealed class FailedDecisionEmailTests(FailedDecisionEmailTests.QueueApp a
         var queue = app.Services.GetRequiredService<EmailQueue>();
         while (await queue.Take(Cancel) is { } due)
         {
-            await queue.RecordOutcome(due.Id, EmailState.Refused, Cancel);
+            await queue.RecordOutcome(due, EmailState.Refused, Cancel);
         }
 
         await using var table = OpenTable(team);
