@@ -224,8 +224,9 @@ class LiveInterview extends PollingElement {
     if (button === "end") {
       this.#steps.go(this.#steps.last);
     }
-    const command = this.#getCommand(button);
-    this.#moving = this.#moving.then(() => this.#send(command));
+    // A restart repeats what's shown, which an earlier move that's still on its way can change.
+    const command = button === "restart" ? null : this.#getCommand(button);
+    this.#moving = this.#moving.then(() => this.#send(command ?? this.#getCommand(button)));
   }
 
   /** @param {string} command */

@@ -6,6 +6,7 @@ using Interview.Questions;
 using Interview.Questions.Checking;
 using Interview.Questions.Kinds;
 using Interview.Questions.Kinds.Drills;
+using Interview.Questions.Kinds.Fix;
 using Interview.Questions.Runs;
 using Interview.Questions.Stories;
 using Interview.Simulation.Scenarios;
@@ -28,12 +29,23 @@ public sealed class InterviewWidgetFactory(QuestionBank bank, Question question)
     /// <param name="link">The question's scenario, or that scenario with settings that the interviewer states.</param>
     public WidgetModel? CreateSetup(string link)
     {
-        if (link != question.Scenario || question is DrillQuestion)
+        if (link != question.Scenario)
         {
             return DrawSystem(link);
         }
 
-        return new SituationFactory(bank, question).Create() ?? DrawSystemOfEveryOption(link);
+        // For the other drills, the scenario's own run can start with the solution's steps, or show a part of the fix.
+        if (question is DrillQuestion { IsAnsweredWithSteps: false } and not FixQuestion)
+        {
+            return DrawSystem(link);
+        }
+
+        if (new SituationFactory(bank, question).Create() is { } situation)
+        {
+            return new WidgetModel(situation.Frame with { Outcome = DesignOutcome.Normal }, pageUrl: "");
+        }
+
+        return DrawSystemOfEveryOption(link);
     }
 
     /// <summary>Creates the run with its verdict, which is for interviewers.</summary>

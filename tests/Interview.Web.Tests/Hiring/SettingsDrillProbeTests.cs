@@ -4,6 +4,7 @@ using Interview.Data.Hiring.Assessing;
 using Interview.Data.Hiring.Interviewing;
 using Interview.Data.Hiring.Reports;
 using Interview.Playback.Answers;
+using Interview.Playback.Narrators;
 using Interview.Questions;
 using Interview.Questions.Checking;
 using Interview.Questions.Kinds.Claim;
@@ -34,6 +35,36 @@ public sealed class SettingsDrillProbeTests
 
         Assert.NotEmpty(answers);
         Assert.All(answers, answer => Check(answer.question, answer.Response, answer.Settings));
+    }
+
+    [Theory]
+    [InlineData("consensus/drill-figure-eight")]
+    [InlineData("concurrency/fix-paused-holder")]
+    public void A_drill_has_no_setup_picture_that_could_show_a_part_of_its_solution(string id)
+    {
+        var question = Bank.Find(id)!;
+
+        Assert.Null(new InterviewWidgetFactory(Bank, question).CreateSetup(question.Scenario!));
+    }
+
+    [Fact]
+    public void A_setup_that_the_author_wrote_is_not_marked_as_working()
+    {
+        var question = Bank.Find("concurrency/fencing-stale-holder")!;
+
+        var setup = new InterviewWidgetFactory(Bank, question).CreateSetup(question.Scenario!);
+
+        Assert.Equal(DesignOutcome.Normal, setup!.Frame.Outcome);
+    }
+
+    [Theory]
+    [InlineData("transactions/in-doubt-one-crash")]
+    [InlineData("consensus/drill-two-values")]
+    public void A_drill_that_is_answered_with_steps_gets_no_changed_run(string id)
+    {
+        var question = Bank.Find(id)!;
+
+        Assert.Null(RunChange.Find(question, question.Scenario));
     }
 
     [Fact]

@@ -74,31 +74,23 @@ public sealed class CandidateScreens(
             };
         }, cancel);
 
-    /// <summary>Returns the screen for a link's key, or null.</summary>
-    public async Task<CandidateScreen?> Find(string key, CancellationToken cancel = default)
-    {
-        await using var db = await contexts.CreateDbContextAsync(cancel);
-        var interview = await QueryByKey(db, key).SingleOrDefaultAsync(cancel);
-        if (interview is null)
-        {
-            return null;
-        }
+    /// <summary>Returns the screen for a link's key, or null. It's quick enough to poll, and has no run.</summary>
+    public Task<CandidateScreen?> Find(string key, CancellationToken cancel = default) =>
+        Find(key, (_, _, screen) => Task.FromResult(screen), cancel);
 
-        var screen = await Load(db, interview, cancel);
-        if (screen is { ShowsWidget: true, Index: { } index, Question: { } question })
+    /// <summary>Returns the screen with the run that it shows, which can take simulations to work out.</summary>
+    public Task<CandidateScreen?> FindWithRun(string key, CancellationToken cancel = default) =>
+        Find(key, async (db, interview, screen) =>
         {
+            if (screen is not { ShowsWidget: true, Index: { } index, Question: { } question })
+            {
+                return screen;
+            }
+
             var item = LiveInterviewItem.Deserialize(interview.Items)[index];
             var response = await answers.FindResponse(db, interview, item, time.GetNow(), cancel);
-            screen = screen with { Run = InterviewRun.Find(item, question, response) };
-        }
-
-        if (!screen.ShowsBoard)
-        {
-            return screen;
-        }
-
-        return screen with { Board = await LoadBoard(db, interview.Id, cancel) };
-    }
+            return screen with { Run = InterviewRun.Find(item, question, response) };
+        }, cancel);
 
     /// <summary>Returns what the holder of a link is told about the team and their data, or null.</summary>
     public async Task<LiveInterviewNotice?> FindNotice(string key, CancellationToken cancel = default)
@@ -150,6 +142,27 @@ public sealed class CandidateScreens(
                 .SetProperty(row => row.Number, drawing.Number + 1));
             return await board.Select(row => new Draft(row.Drawing, row.Number)).SingleOrDefaultAsync();
         }, cancel);
+
+    private async Task<CandidateScreen?> Find(
+        string key,
+        Func<InterviewDb, LiveInterviewRow, CandidateScreen, Task<CandidateScreen>> complete,
+        CancellationToken cancel)
+    {
+        await using var db = await contexts.CreateDbContextAsync(cancel);
+        var interview = await QueryByKey(db, key).SingleOrDefaultAsync(cancel);
+        if (interview is null)
+        {
+            return null;
+        }
+
+        var screen = await complete(db, interview, await Load(db, interview, cancel));
+        if (!screen.ShowsBoard)
+        {
+            return screen;
+        }
+
+        return screen with { Board = await LoadBoard(db, interview.Id, cancel) };
+    }
 
     private static IQueryable<LiveInterviewRow> QueryByKey(InterviewDb db, string key) => db.LiveInterviews
         .Where(row => row.Key == key)

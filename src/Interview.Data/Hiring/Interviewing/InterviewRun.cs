@@ -23,6 +23,11 @@ public sealed record InterviewRun(string Start, bool IsAnswer, RunChange? Change
             return null;
         }
 
+        if (question is DrillQuestion { IsAnsweredWithSteps: true })
+        {
+            return new InterviewRun(link, IsAnswer: false, Change: null);
+        }
+
         if (response is null || (question as DrillQuestion)?.FindChosenScenario(response) is not { } chosen)
         {
             return new InterviewRun(link, IsAnswer: false, item.RunChange);

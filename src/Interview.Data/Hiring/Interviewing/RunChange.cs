@@ -1,6 +1,7 @@
 using System.Globalization;
 using Interview.Questions;
 using Interview.Questions.Checking;
+using Interview.Questions.Kinds.Drills;
 using Interview.Questions.Runs;
 using Interview.Simulation.Scenarios;
 
@@ -23,6 +24,12 @@ public sealed record RunChange(string Link, string Setting, string From, string 
     internal static RunChange? Find(Question question, string? link)
     {
         if (link is null || !ScenarioLink.FindProblems(link).IsEmpty)
+        {
+            return null;
+        }
+
+        // The scenario's own run has other steps than the candidate's, so a change to it isn't about their answer.
+        if (question is DrillQuestion { IsAnsweredWithSteps: true })
         {
             return null;
         }

@@ -99,6 +99,9 @@ public sealed record ClaimQuestion : DrillQuestion
     }
 
     /// <inheritdoc/>
+    public override bool IsAnsweredWithSteps => Refutation is RunDrill;
+
+    /// <inheritdoc/>
     public override string? FindChosenScenario(string submitted) =>
         RunResponse.FindChosenScenario(Refutation, submitted);
 

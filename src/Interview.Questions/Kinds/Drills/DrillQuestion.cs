@@ -35,6 +35,9 @@ public abstract record DrillQuestion : Question
     /// <inheritdoc/>
     public override int GetHashCode() => base.GetHashCode();
 
+    /// <summary>Whether the answer is a run's steps. The scenario's own run may then be a solution.</summary>
+    public virtual bool IsAnsweredWithSteps => false;
+
     /// <summary>Returns the scenario's link with the settings that an answer chose, or null if it chose none.</summary>
     public virtual string? FindChosenScenario(string submitted) => null;
 

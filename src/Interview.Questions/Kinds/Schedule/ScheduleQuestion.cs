@@ -47,6 +47,9 @@ public sealed record ScheduleQuestion : DrillQuestion
         RunDescriber.Describe(Drill, RunResponse.Run(response), this);
 
     /// <inheritdoc/>
+    public override bool IsAnsweredWithSteps => Drill is RunDrill;
+
+    /// <inheritdoc/>
     public override string? FindChosenScenario(string submitted) => RunResponse.FindChosenScenario(Drill, submitted);
 
     /// <inheritdoc/>
