@@ -95,6 +95,9 @@ public sealed class MockState
             ? results
             : GetDocumentText(MockDocument.Sizing);
 
+    /// <summary>Returns the state of the same mock and documents at another point of its session.</summary>
+    internal MockState With(MockSession session) => new(Bank, Mock, session, _documents);
+
     /// <summary>
     /// Creates a session from a session, or returns null if it has no mock. Omitted documents count as empty.
     /// </summary>

@@ -102,6 +102,14 @@ public sealed record Take(string Topic, TakeScript Script, bool Counts)
         };
     }
 
+    /// <summary>Returns the take as it was when its screen had a version, or null if it never had that one.</summary>
+    public Take? FindEarlier(string version) => Enumerable.Range(0, Events.Length)
+        .Select(count => this with { Events = Events[..count] })
+        .LastOrDefault(earlier => earlier.Version == version);
+
+    /// <summary>Whether this take went through another state of it.</summary>
+    public bool Follows(Take earlier) => StepEventComparison.BeginWith(Events, earlier.Events);
+
     public Take With(ModelReplied reply) => this with { Events = Events.Add(reply with { Step = CheckStep }) };
 
     private ImmutableArray<StepEvent> ListEvents(string step) => Events.RemoveAll(stepEvent => stepEvent.Step != step);

@@ -109,6 +109,15 @@ public sealed class SoloMock
         where state.IsTried
         select state with { IsRedo = true };
 
+    /// <summary>Returns the mock as it was when its screen had a version, or null if it never had that one.</summary>
+    internal SoloMock? FindEarlier(string version)
+    {
+        var session = MockState.Session;
+        return Enumerable.Range(0, session.Events.Length).Reverse()
+            .Select(count => Of(MockState.With(session with { Events = session.Events[..count] })))
+            .FirstOrDefault(earlier => earlier?.Current?.Version == version);
+    }
+
     internal SoloMock With(IEnumerable<StepEvent> events) => new(MockState, Plan, [.. Events, .. events]);
 
     /// <summary>The name under which the progress bar groups a step.</summary>

@@ -33,6 +33,22 @@ public sealed class StepHandler(SoloMock solo, StepCommand command)
         return Refusal is null ? ToMockEvents(state) : [];
     }
 
+    /// <summary>Whether the mock already has what a stale command says, as it does after a second click.</summary>
+    public bool IsRepeat()
+    {
+        // A clarifying question leaves the version as it is, so its second click is never stale.
+        var isUnmet = command.Intent is not null || (command.Action == StepAction.End && solo.Current is not null);
+        if (isUnmet || solo.FindEarlier(command.Version) is not { Current: { } state } earlier)
+        {
+            return false;
+        }
+
+        var replay = new StepHandler(earlier, command);
+        _ = replay.Apply(state);
+        var added = replay._events.Select(stepEvent => stepEvent with { Step = state.Step.Id });
+        return StepEventComparison.BeginWith(solo.Events.Skip(earlier.Events.Length), added);
+    }
+
     private StepRefusal? Apply(StepState state)
     {
         // What's typed is kept, whichever button sends it.

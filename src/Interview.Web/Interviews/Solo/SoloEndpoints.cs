@@ -114,14 +114,23 @@ internal static class SoloEndpoints
                 : new RefusalResult("That's too long. Type one number or formula in each field.", command.Text);
         }
 
-        // A second click sends what's already stored. Another tab's text would be lost, so it's shown.
+        // Another tab's text would be lost, so it's shown.
+        const string MovedOn = "That wasn't saved, because this mock has moved on in another tab.";
         var stored = solo.Events.SelectMany(ListTexts).Append("");
         if (command.Texts.Except(stored, StringComparer.Ordinal).Any())
         {
-            return new RefusalResult("That wasn't saved, because this mock has moved on in another tab.", command.Text);
+            return new RefusalResult(MovedOn, command.Text);
         }
 
-        return Redirect(solo, context.Request.QueryString);
+        if (handler.IsRepeat())
+        {
+            return Redirect(solo, context.Request.QueryString);
+        }
+
+        // After the last step, there's no screen to show the notice on.
+        return solo.Current is null
+            ? new RefusalResult(MovedOn)
+            : Redirect(solo, context.Request.QueryString.Add("refusal", $"{StepRefusal.Stale}"));
     }
 
     private static IEnumerable<string> ListTexts(StepEvent stepEvent) => stepEvent switch

@@ -69,22 +69,36 @@ internal sealed class ExplainEndpoints(TakeLoader loader, Takes takes, DayReader
         return command with { Options = [.. options.OfType<int>()] };
     }
 
-    private static IResult Refuse(StepRefusal refusal, Take take, StepCommand command, HttpContext context)
+    private static IResult Refuse(StepRefusal refusal, Take take, StepForm form, HttpContext context)
     {
         var url = take.Id is { } id ? ExplainUrls.Get(take.Topic, id) : ExplainUrls.Get(take.Topic);
-        if (refusal != StepRefusal.Stale)
+        if (refusal == StepRefusal.Stale)
         {
-            DraftCleanupMiddleware.Keep(context);
-            return TypedResults.LocalRedirect(QueryHelpers.AddQueryString(url, "refusal", $"{refusal}"));
+            // Another tab's text would be lost, so it's shown.
+            if (form.ToCommand().Text is { Length: > 0 } text && text != take.Words)
+            {
+                return new RefusalResult("That wasn't saved, because the page was out of date.", text);
+            }
+
+            if (IsRepeat(form, take))
+            {
+                return TypedResults.LocalRedirect(url);
+            }
         }
 
-        // A second click sends what's already stored. Another tab's text would be lost, so it's shown.
-        if (command.Text.Length > 0 && command.Text != take.Words)
+        DraftCleanupMiddleware.Keep(context);
+        return TypedResults.LocalRedirect(QueryHelpers.AddQueryString(url, "refusal", $"{refusal}"));
+    }
+
+    /// <summary>Whether the take already has what the form says, as it does after a second click.</summary>
+    private static bool IsRepeat(StepForm form, Take take)
+    {
+        if (take.FindEarlier(form.Version ?? "") is not { } earlier)
         {
-            return new RefusalResult("That wasn't saved, because the page was out of date.", command.Text);
+            return false;
         }
 
-        return TypedResults.LocalRedirect(url);
+        return take.Follows(new TakeHandler(earlier, ReadCommand(form, earlier)).Handle());
     }
 
     private async Task<IResult> Execute(string topic, Guid? id, StepForm form, HttpContext context)
@@ -94,12 +108,11 @@ internal sealed class ExplainEndpoints(TakeLoader loader, Takes takes, DayReader
         // If another request is stored first, such as a model's reply, the command is tried on the newer take.
         while (await days.Load(user) is { } day && await loader.Load(topic, day, id) is { } take)
         {
-            var command = ReadCommand(form, take);
-            var handler = new TakeHandler(take, command);
+            var handler = new TakeHandler(take, ReadCommand(form, take));
             var after = handler.Handle();
             if (handler.Refusal is { } refusal)
             {
-                return Refuse(refusal, take, command, context);
+                return Refuse(refusal, take, form, context);
             }
 
             if (await takes.TrySave(user, take, after, day.Date) is { } saved)

@@ -95,6 +95,32 @@ public sealed class SoloStepTests(App app)
         Assert.Equal("A counter.", Assert.Single(repeated.QuerySelectorAll(".said .typed")).TextContent);
     }
 
+    [Fact]
+    public async Task An_older_tab_is_told_that_its_choice_was_not_saved_and_a_second_click_is_not()
+    {
+        var tab = await _browser.SkipTo(await _browser.StartSolo(), "prediction-1");
+        await _browser.Step(tab, "answer", ("option", "0"));
+
+        var stale = await _browser.Step(tab, "answer", ("option", "1"));
+        var repeated = await _browser.Step(tab, "answer", ("option", "0"));
+
+        Assert.Contains("another tab", stale.Read(".question-notice"), StringComparison.Ordinal);
+        Assert.Null(repeated.QuerySelector(".question-notice"));
+    }
+
+    [Fact]
+    public async Task An_older_tab_is_told_that_the_mock_has_ended_and_a_second_click_on_End_is_not()
+    {
+        var tab = await _browser.SkipTo(await _browser.StartSolo(), "prediction-1");
+        var report = await _browser.Step(tab, "end");
+
+        var stale = await _browser.Step(tab, "answer", ("option", "1"));
+        var repeated = await _browser.Step(tab, "end");
+
+        Assert.Contains("another tab", stale.Read("main [role=alert]"), StringComparison.Ordinal);
+        Assert.Equal(report.Title, repeated.Title);
+    }
+
     [Theory]
     [InlineData(10_000, "h1", "Which is closest to yours?")]
     [InlineData(10_001, ".question-notice", "Shorten it to 10,000 characters.")]

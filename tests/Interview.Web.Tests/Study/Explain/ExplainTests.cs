@@ -97,9 +97,23 @@ public sealed class ExplainTests(AppWithClock app) : PlanTest(app)
         var version = (await Browser.Page(take)).QuerySelector("[name=version]")!.GetAttribute("value")!;
         await Browser.Commit(take, 0, 0);
 
-        await Browser.Press(take, "answer", ("version", version), ("control-0", "3"), ("control-1", "1"));
+        var next = await Browser.Press(take, "answer", ("version", version), ("control-0", "3"), ("control-1", "1"));
 
-        Assert.Equal("What would you change?", (await Browser.Page(take)).Read("h1"));
+        var page = await Browser.Page(next);
+        Assert.Equal("What would you change?", page.Read("h1"));
+        Assert.Contains("another tab", page.Read(".question-notice"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_second_click_on_a_decision_gets_no_warning()
+    {
+        var take = await Browser.Press(Url, "answer");
+        var version = (await Browser.Page(take)).QuerySelector("[name=version]")!.GetAttribute("value")!;
+        await Browser.Commit(take, 0, 0);
+
+        var next = await Browser.Press(take, "answer", ("version", version), ("control-0", "0"), ("control-1", "0"));
+
+        Assert.Null((await Browser.Page(next)).QuerySelector(".question-notice"));
     }
 
     [Fact]
