@@ -103,6 +103,7 @@ public static class DataServices
         .AddSingleton<OfflineSnapshots>()
         .AddSingleton<TypedAnswers>()
         .AddSingleton<SeenQuestions>()
+        .AddSingleton<TimedActivities>()
         .AddSingleton<MockSessions>()
         .AddSingleton<MockInvitations>()
         .AddSingleton<MockDocuments>()

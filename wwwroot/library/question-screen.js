@@ -380,7 +380,8 @@ class QuestionScreen extends HTMLElement {
       this.#toggleTab(target);
     } else if (target.closest("[data-asks]")) {
       const { asks = "", material = "" } = /** @type {HTMLElement} */ (target.closest("[data-asks]")).dataset;
-      import(new URL(asks, document.baseURI).href).then(({ openAskDialog }) => openAskDialog(material));
+      const receipt = target.closest("[data-receipt]")?.getAttribute("data-receipt") ?? "";
+      import(new URL(asks, document.baseURI).href).then(({ openAskDialog }) => openAskDialog(material, receipt));
     }
   }
 

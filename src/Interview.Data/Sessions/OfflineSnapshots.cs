@@ -13,7 +13,7 @@ public sealed class OfflineSnapshots(
     /// <summary>Stores the questions' texts. It writes nothing if all of them are stored already.</summary>
     public async Task Save(IReadOnlyCollection<Question> questions)
     {
-        var missing = await new SeenQuestions(contexts).ListUnseen(questions);
+        var missing = await new SeenQuestions(contexts, snapshots).ListUnseen(questions);
         if (missing.Count > 0)
         {
             await transactions.Run(db => QuestionSnapshots.SaveAll(db, missing), CancellationToken.None);

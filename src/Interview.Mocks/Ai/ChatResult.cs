@@ -12,6 +12,9 @@ public sealed record ChatResult
     /// </summary>
     public string? Error { get; init; }
 
+    /// <summary>The result of a prompt that's over <see cref="ChatRequest.MaxBytes"/>.</summary>
+    public static ChatResult TooLong { get; } = Failure("This is too long for the model.");
+
     internal static ChatResult Failure(string error) => new() { Error = error };
 
     internal static ChatResult Unreachable(Uri endpoint, HttpRequestException cause) => Failure(

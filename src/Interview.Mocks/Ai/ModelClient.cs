@@ -44,6 +44,11 @@ public sealed class ModelClient : IDisposable
     /// <summary>Returns the reply or an error. It throws only if the caller cancels.</summary>
     public async Task<ChatResult> Complete(ChatRequest request, TimeSpan timeout, CancellationToken cancel)
     {
+        if (request.IsTooLong)
+        {
+            return ChatResult.TooLong;
+        }
+
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         deadline.CancelAfter(timeout);
         try

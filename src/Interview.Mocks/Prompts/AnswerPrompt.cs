@@ -12,18 +12,15 @@ namespace Interview.Mocks.Prompts;
 /// <param name="Checks">What a strong answer says, one thing each.</param>
 public sealed record AnswerPrompt(string Question, ImmutableArray<string> Checks, string Answer)
 {
-    /// <summary>The budget of the whole prompt. Only the answers and the board are shortened to meet it.</summary>
-    public const int MaxWords = 2000;
-
     private const int MaxReplyTokens = 4000;
-    private const int MaxBoardWords = 250;
-    private const int MaxEarlierAnswerWords = 80;
+    private const int MaxBoardBytes = 2000;
+    private const int MaxEarlierAnswerBytes = 600;
 
-    /// <summary>What the answer gets, even if a long task then exceeds the budget.</summary>
-    private const int MinAnswerWords = 600;
+    /// <summary>A task that leaves less room for a long answer makes the prompt too long.</summary>
+    private const int MinAnswerBytes = 4000;
 
     /// <summary>What a long answer leaves for the board and the earlier answers.</summary>
-    private const int MinContextWords = 150;
+    private const int MinContextBytes = 1000;
 
     private const string Instructions = """
         You're a staff engineer who conducts a system design interview. You get one JSON object with your "question",
@@ -79,9 +76,7 @@ public sealed record AnswerPrompt(string Question, ImmutableArray<string> Checks
     /// <summary>Whether the page can ask the model's own follow-up.</summary>
     public bool MayFollowUp { get; init; }
 
-    /// <summary>Whether it's over its budget, even with the answer shortened.</summary>
-    public bool IsTooLong => PromptText.CountWords($"{Instructions} {Fit().Serialize()}") > MaxWords;
-
+    /// <summary>Builds the request. Only the answers and the board are shortened to make it fit.</summary>
     public ChatRequest Build() => new(Instructions, Fit().Serialize(), MaxReplyTokens);
 
     /// <summary>Returns each valid part of a model's reply, or null if it has none.</summary>
@@ -95,21 +90,21 @@ public sealed record AnswerPrompt(string Question, ImmutableArray<string> Checks
     private static IEnumerable<object> Number(ImmutableArray<string> texts) =>
         texts.Select((text, index) => new { N = index + 1, Text = text });
 
-    /// <summary>Gives what's left of the budget to the answer, then the board, and then the earlier answers.</summary>
+    /// <summary>Gives the room that's left to the answer, then the board, and then the earlier answers.</summary>
     private AnswerPrompt Fit()
     {
         var bare = this with { Answer = "", Board = "", Earlier = [] };
-        var left = MaxWords - PromptText.CountWords(Instructions) - PromptText.CountWords(bare.Serialize());
-        var answer = PromptText.Shorten(Answer, Math.Max(MinAnswerWords, left - MinContextWords));
-        left -= PromptText.CountWords(answer);
-        var board = PromptText.Shorten(Board, Math.Clamp(left, 0, MaxBoardWords));
-        left -= PromptText.CountWords(board);
+        var left = new ChatRequest(Instructions, bare.Serialize(), MaxReplyTokens).BytesLeft;
+        var answer = PromptText.Truncate(Answer, Math.Max(MinAnswerBytes, left - MinContextBytes));
+        left -= PromptText.CountBytes(answer);
+        var board = PromptText.Truncate(Board, Math.Min(left, MaxBoardBytes));
+        left -= PromptText.CountBytes(board);
 
         var earlier = new List<EarlierAnswer>();
         foreach (var entry in Earlier)
         {
-            var shortened = entry with { Answer = PromptText.Shorten(entry.Answer, MaxEarlierAnswerWords) };
-            left -= PromptText.CountWords($"{shortened.Question} {shortened.Answer}");
+            var shortened = entry with { Answer = PromptText.Truncate(entry.Answer, MaxEarlierAnswerBytes) };
+            left -= PromptText.CountBytes(shortened) + ",".Length;
             if (left >= 0)
             {
                 earlier.Add(shortened);

@@ -12,6 +12,9 @@ internal static partial class PromptText
 {
     private const int MaxDocumentLength = 20_000;
 
+    /// <summary>The quotation marks around a JSON string.</summary>
+    private const int QuoteBytes = 2;
+
     /// <summary>Escaping is relaxed, because the output never goes into HTML.</summary>
     public static JsonSerializerOptions Json { get; } = new(JsonSerializerDefaults.Web)
     {
@@ -31,7 +34,32 @@ internal static partial class PromptText
     public static string Clean(string text, bool keepsLines = false) =>
         Blank.Replace(text, blank => keepsLines && blank.ValueSpan.Contains('\n') ? "\n" : " ").Trim();
 
-    public static int CountWords(string text) => Word.Count(text);
+    /// <summary>Counts the bytes that a value takes in a prompt's JSON, where some characters are escaped.</summary>
+    public static int CountBytes<T>(T value) => JsonSerializer.SerializeToUtf8Bytes(value, Json).Length;
+
+    /// <summary>Ends a text that takes more bytes in a prompt's JSON with an ellipsis.</summary>
+    public static string Truncate(string text, int maxBytes)
+    {
+        if (CountBytes(text) <= maxBytes || text.Length == 0)
+        {
+            return text;
+        }
+
+        var bytes = CountBytes("…");
+        var length = 0;
+        foreach (var rune in text.EnumerateRunes())
+        {
+            bytes += CountBytes(rune.ToString()) - QuoteBytes;
+            if (bytes > maxBytes)
+            {
+                break;
+            }
+
+            length += rune.Utf16SequenceLength;
+        }
+
+        return length == 0 ? "" : $"{text[..length].TrimEnd()}…";
+    }
 
     /// <summary>Ends a text that has more words with an ellipsis.</summary>
     public static string Shorten(string text, int maxWords) =>

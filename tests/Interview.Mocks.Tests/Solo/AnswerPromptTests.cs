@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 using Interview.Mocks.Prompts;
 using Interview.Mocks.Solo;
@@ -40,7 +41,8 @@ public sealed class AnswerPromptTests
     [Theory]
     [InlineData("a ")]
     [InlineData("限")]
-    public void The_longest_answers_and_a_large_board_stay_within_2000_words(string word) =>
+    [InlineData("\"\u3000")]
+    public void The_longest_answers_and_a_large_board_stay_within_16000_bytes(string word) =>
         Assert.All(PlayedMock.Bank.Mocks, mock =>
         {
             var text = string.Concat(Enumerable.Repeat(word, StepHandler.MaxTextLength / word.Length));
@@ -52,16 +54,16 @@ public sealed class AnswerPromptTests
 
             var request = prompt.Build();
 
-            var words = $"{request.SystemMessage} {request.UserMessage}".Split().Count(part => part.Length > 0);
             var reply = prompt.Parse("m", """{"reaction": "Hm."}""")!;
-            Assert.InRange(words, 500, 2000);
+            Assert.False(request.IsTooLong);
+            Assert.InRange(Encoding.UTF8.GetByteCount(request.SystemMessage + request.UserMessage), 10_000, 16_000);
             Assert.Contains("only the start", reply.Text, StringComparison.Ordinal);
         });
 
     [Fact]
     public void Nothing_is_missing_from_an_answer_that_was_cut()
     {
-        var prompt = Prompt with { Answer = string.Concat(Enumerable.Repeat("so ", 3000)) };
+        var prompt = Prompt with { Answer = new string('限', 10_000) };
 
         Assert.Null(prompt.Parse("m", """{"checks": [{"n": 1, "mark": "missing"}]}"""));
     }

@@ -1,7 +1,9 @@
 using Bunit;
 using Interview.Architecture.Tests;
+using Interview.Web.Library.Answering;
 using Interview.Web.Shared.Fragments;
 using Microsoft.AspNetCore.Components;
+using Microsoft.AspNetCore.DataProtection;
 using Microsoft.Extensions.DependencyInjection;
 using MudBlazor.Services;
 
@@ -13,6 +15,7 @@ public abstract class ReadPage : BunitContext
     protected ReadPage()
     {
         Services.AddMudServices().AddLogging().AddSingleton<FragmentCache>().AddSingleton(_ => ShippedContent.Bank);
+        Services.AddSingleton(new AnswerReceiptProtector(new EphemeralDataProtectionProvider()));
         SetRendererInfo(new RendererInfo("Static", isInteractive: false));
     }
 }

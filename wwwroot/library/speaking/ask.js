@@ -8,7 +8,7 @@ const defaultQuestion = "Why is that the correct answer?";
 const markup = `
   <h2 id="ask-heading">Ask about this</h2>
   <form>
-    <label class="field"><span>Your question</span><input type="text" maxlength="1000" required /></label>
+    <label class="field"><span>Your question</span><input type="text" required /></label>
     <p class="aside" data-goes></p>
     <div class="actions">
       <button class="primary" data-does="ask"></button>
@@ -22,14 +22,17 @@ const markup = `
 class AskDialog {
   #dialog = document.createElement("dialog");
   #material;
+  #receipt;
   #model;
 
   /**
    * @param {string} material The question, the learner's answer, the run, and the key.
+   * @param {string} receipt Tells the server which question the learner has finished.
    * @param {string | null} model
    */
-  constructor(material, model) {
+  constructor(material, receipt, model) {
     this.#material = material;
+    this.#receipt = receipt;
     this.#model = model;
   }
 
@@ -71,7 +74,7 @@ class AskDialog {
 
     button.ariaBusy = "true";
     this.#show("", `${this.#model} is thinking…`);
-    const body = JSON.stringify({ material: this.#material, question: this.#find("input").value });
+    const body = JSON.stringify({ receipt: this.#receipt, question: this.#find("input").value });
     /** @type {{ reply: string } | { problem: string }} */
     const result = await askModel("/speak/why", body);
     button.ariaBusy = null;
@@ -105,10 +108,13 @@ class AskDialog {
   }
 }
 
-/** @param {string} material */
-export async function openAskDialog(material) {
+/**
+ * @param {string} material
+ * @param {string} receipt
+ */
+export async function openAskDialog(material, receipt) {
   const model = await listListeners().then((listeners) => listeners.model, () => null);
   if (!document.querySelector(".ask-dialog")) {
-    new AskDialog(material, model).open();
+    new AskDialog(material, receipt, model).open();
   }
 }

@@ -29,6 +29,10 @@ export async function listListeners() {
 export async function askModel(url, body) {
   try {
     const response = await fetch(url, { method: "PUT", body, headers: { "Content-Type": "application/json" } });
+    if (response.status === 413) {
+      return { problem: "This is too long for the model." };
+    }
+
     return response.status === 200 ? await response.json() : { problem: "This page is out of date. Reload it." };
   } catch {
     return { problem: "We couldn't reach the app." };

@@ -1,29 +1,24 @@
+using Interview.Data.Sessions;
+using Interview.Mocks.Ai;
 using Interview.Mocks.Prompts;
 using Interview.Mocks.Solo;
 using Interview.Web.Interviews.Speech;
 using Interview.Web.Library.Speaking;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Mvc;
+using Interview.Web.Shared.Visitors;
 
 namespace Interview.Web.Interviews.Ai;
 
 /// <summary>Answers the scripts that ask a model. They use PUT, which another site's page can't send.</summary>
-internal sealed class AiEndpoints(AiModels models, SpeechClient speech)
+internal sealed class AiEndpoints(AiModels models, SpeechClient speech, TimedActivities activities)
 {
-    /// <summary>A longer request is refused without counting its words.</summary>
-    private const int MaxRequestBytes = 200_000;
-
-    private static readonly Failure TooLong = new("This is too long for the model.");
-
-    public static void Map(IEndpointRouteBuilder routes)
-    {
+    public static void Map(IEndpointRouteBuilder routes) =>
         routes.MapGet("/speak/listeners", (AiEndpoints endpoints, HttpContext context) => endpoints.List(context));
-        var asks = routes.MapGroup("").WithMetadata(new RequestSizeLimitAttribute(MaxRequestBytes));
-        asks.MapPut(OpenAnswer.Url, (OpenAnswer body, AiEndpoints ai, HttpContext context) => ai.Hear(body, context));
-        asks.MapPut("/speak/why", (WhyPrompt body, AiEndpoints ai, HttpContext context) => ai.AskWhy(body, context));
-    }
 
     public static IResult ToResult(ModelReplied reply) => TypedResults.Ok(ReplyView.Create(reply));
+
+    /// <summary>Says why there's no reply. With status 200, the page shows the reason, and goes on.</summary>
+    public static IResult Refuse(string? problem, int status = StatusCodes.Status200OK) =>
+        TypedResults.Json(new { Problem = problem }, statusCode: status);
 
     /// <summary>Has the visitor's model hear an answer, and returns its reply or the cause of its failure.</summary>
     /// <param name="key">Identifies the answer, if it's stored.</param>
@@ -36,8 +31,20 @@ internal sealed class AiEndpoints(AiModels models, SpeechClient speech)
             return TypedResults.NoContent();
         }
 
-        var outcome = await model.Ask(prompt.Build(), text => prompt.Parse(model.ModelName, text), context, key);
+        var outcome = await Send(model, prompt.Build(), text => prompt.Parse(model.ModelName, text), context, key);
         return outcome.Reply is null ? Fail(outcome, context) : ToResult(await store(outcome.Reply));
+    }
+
+    /// <summary>Has the visitor's model answer their question, and returns its reply or why it failed.</summary>
+    public async Task<IResult> Ask(WhyPrompt prompt, HttpContext context)
+    {
+        if (await models.Find(context) is not { } model)
+        {
+            return TypedResults.NoContent();
+        }
+
+        var outcome = await Send(model, prompt.Build(), prompt.Parse, context, key: null);
+        return outcome.Reply is null ? Fail(outcome, context) : TypedResults.Ok(new { outcome.Reply });
     }
 
     /// <summary>Says who would get a visitor's words, so that the page can tell them first.</summary>
@@ -47,37 +54,19 @@ internal sealed class AiEndpoints(AiModels models, SpeechClient speech)
         return TypedResults.Ok(new { Model = (await models.Find(context))?.ModelName, speech.CanTranscribe });
     }
 
-    private async Task<IResult> Hear(OpenAnswer body, HttpContext context)
+    private async Task<ModelOutcome<T>> Send<T>(
+        AiInterviewer model, ChatRequest request, Func<string, T?> parse, HttpContext context, object? key)
+        where T : class
     {
-        if (body is not { Question: { } question, Checks: { } checks, Answer: { Length: > 0 } answer })
+        if (context.User.GetVisitorId() is { } user && await activities.IsInHiringTest(user, context.RequestAborted))
         {
-            return TypedResults.NoContent();
+            const string Problem = "The model doesn't answer while you're taking a hiring test.";
+            return new(Reply: null, Problem, Problem);
         }
 
-        var prompt = new AnswerPrompt(question, [.. checks.Select(check => check ?? "")], answer);
-        return prompt.IsTooLong ? TypedResults.Ok(TooLong) : await Hear(prompt, context, key: null, Task.FromResult);
+        return await model.Ask(request, parse, context, key);
     }
 
-    private async Task<IResult> AskWhy(WhyPrompt prompt, HttpContext context)
-    {
-        if (prompt is not { Material: not null, Question.Length: > 0 } || await models.Find(context) is not { } model)
-        {
-            return TypedResults.NoContent();
-        }
-
-        if (prompt.IsTooLong)
-        {
-            return TypedResults.Ok(TooLong);
-        }
-
-        var outcome = await model.Ask(prompt.Build(), WhyPrompt.Parse, context);
-        return outcome.Reply is null ? Fail(outcome, context) : TypedResults.Ok(new { outcome.Reply });
-    }
-
-    private Ok<Failure> Fail<T>(ModelOutcome<T> outcome, HttpContext context)
-        where T : class =>
-        TypedResults.Ok(new Failure(models.IsOwner(context) ? outcome.Detail : outcome.Problem));
-
-    /// <summary>It has status 200, because the app did its part, and the page goes on.</summary>
-    private sealed record Failure(string? Problem);
+    private IResult Fail<T>(ModelOutcome<T> outcome, HttpContext context)
+        where T : class => Refuse(models.IsOwner(context) ? outcome.Detail : outcome.Problem);
 }

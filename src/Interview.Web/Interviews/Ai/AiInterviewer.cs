@@ -30,6 +30,12 @@ internal sealed partial class AiInterviewer(
         ChatRequest request, Func<string, T?> parse, HttpContext visitor, object? key = null)
         where T : class
     {
+        // This isn't the model's failure, and it doesn't count against the visitor's limit.
+        if (request.IsTooLong)
+        {
+            return new(Reply: null, ChatResult.TooLong.Error, ChatResult.TooLong.Error);
+        }
+
         key ??= new object();
         if (!_running.ContainsKey(key) && limits?.Allow(visitor) == false)
         {

@@ -15,7 +15,9 @@ internal static class AiServices
             .AddMetrics()
             .AddSingleton(provider => ActivatorUtilities.CreateInstance<AiRateLimiter>(provider, roundsPerHour))
             .AddSingleton<AiModels>()
-            .AddSingleton<AiEndpoints>();
+            .AddSingleton<AiEndpoints>()
+            .AddTransient<FinishedQuestions>()
+            .AddTransient<FinishedQuestionEndpoints>();
     }
 
     /// <summary>The settings, or null if no model is configured.</summary>

@@ -21,6 +21,9 @@ public sealed record QuestionCardState(SessionItem Item, bool IsExam = false, bo
     /// <summary>Whether the page is saved for use without a connection.</summary>
     public bool IsOffline { get; init; }
 
+    /// <summary>Who is answering, or null if they have no cookie yet. Only they can ask a model about it.</summary>
+    public Guid? Learner { get; init; }
+
     public Question Question => Item.Question;
 
     public bool IsRevealed => !IsExam && Item.IsSettled;

@@ -21,6 +21,7 @@ public sealed partial class PracticeCard(PracticeCards cards, VisitorAccounts vi
     private string _points = "";
     private bool _isComparing;
     private QuizNotice? _notice;
+    private Guid? _learner;
 
     /// <summary>The question to answer.</summary>
     [Parameter, EditorRequired]
@@ -90,12 +91,13 @@ public sealed partial class PracticeCard(PracticeCards cards, VisitorAccounts vi
 
     private bool SavesDraft => !_item.IsSettled && TypedAnswers.IsTyped(Question);
 
-    private QuestionCardState Card => new(_item, HasCompared: _isComparing);
+    private QuestionCardState Card => new(_item, HasCompared: _isComparing) { Learner = _learner };
 
     /// <inheritdoc/>
     protected override void OnInitialized()
     {
         _item = QuestionCardState.CreateItem(Question);
+        _learner = Context.User.GetVisitorId();
 
         // A form with a later try lists the earlier ones itself.
         if (Answered is not { } answered || Tried is { Length: > 0 })
@@ -192,6 +194,11 @@ public sealed partial class PracticeCard(PracticeCards cards, VisitorAccounts vi
         {
             await Save(attempt.Submission);
         }
+        else if (_isComparing)
+        {
+            // Nothing is saved yet, but a model hears an answer only from a known learner.
+            _learner ??= await Context.EnsureVisitor(visitors);
+        }
 
         return notice;
     }
@@ -212,6 +219,7 @@ public sealed partial class PracticeCard(PracticeCards cards, VisitorAccounts vi
     private async Task Save(string? submitted)
     {
         var answer = new CardAnswer(submitted, _item.Hints, submitted is null ? null : Confidence);
-        await cards.Answer(await Context.EnsureVisitor(visitors), Question, answer);
+        _learner = await Context.EnsureVisitor(visitors);
+        await cards.Answer(_learner.Value, Question, answer);
     }
 }

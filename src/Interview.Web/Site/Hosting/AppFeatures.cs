@@ -11,6 +11,7 @@ using Interview.Web.Interviews.Partners;
 using Interview.Web.Interviews.Report;
 using Interview.Web.Interviews.Room;
 using Interview.Web.Interviews.Speech;
+using Interview.Web.Library.Answering;
 using Interview.Web.Library.Bookmarks;
 using Interview.Web.Library.Code;
 using Interview.Web.Library.Designs;
@@ -73,6 +74,7 @@ internal static class AppFeatures
             .AddPerBank<BankSearch>()
             .AddPerBank<OwnQuestionSearch>()
             .AddSingleton<LocalInstallation>()
+            .AddSingleton<AnswerReceiptProtector>()
             .AddScoped<CurrentLearner>()
             .AddScoped<VisitorProgress>()
             .AddScoped<QuestionListReader>()
@@ -139,6 +141,7 @@ internal static class AppFeatures
         routes.MapDocumentVersions();
         routes.MapSpeech();
         AiEndpoints.Map(routes);
+        FinishedQuestionEndpoints.Map(routes);
         routes.MapPartners();
     }
 

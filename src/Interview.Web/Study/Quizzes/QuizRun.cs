@@ -67,7 +67,7 @@ public sealed partial class QuizRun(
     /// <summary>Whether the right answer is shown: in practice, once no more tries are taken.</summary>
     public bool IsRevealed => Card.IsRevealed;
 
-    public QuestionCardState Card => new(Item, IsExam, _isComparing);
+    public QuestionCardState Card => new(Item, IsExam, _isComparing) { Learner = user };
 
     private AnswerTry Try => new(Card, Draft, CheckedPoints);
 

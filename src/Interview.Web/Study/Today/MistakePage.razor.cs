@@ -46,7 +46,8 @@ public sealed partial class MistakePage(AnswerLog log)
         {
             var item = QuestionCardState.CreateItem(found.Question);
             var wasAnswered = found.Response.Length > 0;
-            _card = QuestionCardState.ForReview(wasAnswered ? item.WithTry(found.Response, mistake.At) : item);
+            var card = QuestionCardState.ForReview(wasAnswered ? item.WithTry(found.Response, mistake.At) : item);
+            _card = card with { Learner = day.User };
             var action = wasAnswered ? "chose this" : "asked for the answer";
             _heading = $"{FormatDay(mistake.Day, day.Date)} you {action}";
         }

@@ -1,3 +1,4 @@
+using Interview.Mocks.Prompts;
 using Interview.Playback.Answers;
 using Interview.Questions;
 using Interview.Questions.Kinds.Drills;
@@ -9,14 +10,20 @@ internal sealed class QuestionMaterial(QuestionBank bank, QuestionCardState card
 {
     private Question Question => card.Question;
 
-    public string Write()
+    /// <summary>Writes the text that the learner can copy for their own assistant.</summary>
+    public string Write() => Write(DescribeTries());
+
+    /// <summary>Creates the prompt for the learner's question. The tries are a separate part of it.</summary>
+    public WhyPrompt CreatePrompt(string question) => new(Write(tries: ""), DescribeTries(), question);
+
+    private string Write(string tries)
     {
         var options = OptionPositions.ListOptions(card.Item)
             .Select(option => $"- {Question.Describe(option.Response).Plain}");
         (string Title, string[] Lines)[] sections =
         [
             ("The question", [Question.Prompt.Plain, .. options]),
-            ("My answer", [.. card.Tries.Select(DescribeTry).DefaultIfEmpty("I didn't answer.")]),
+            ("My answer", [tries]),
             ("What the app's simulator showed", [.. DescribeRuns()]),
             ("The key", [Question.RightAnswer.Plain, Question.Explanation.Plain]),
         ];
@@ -24,6 +31,9 @@ internal sealed class QuestionMaterial(QuestionBank bank, QuestionCardState card
             .Where(section => section.Lines.Any(line => line.Length > 0))
             .Select(section => $"## {section.Title}\n{string.Join('\n', section.Lines).Trim()}"));
     }
+
+    private string DescribeTries() =>
+        string.Join('\n', card.Tries.Select(DescribeTry).DefaultIfEmpty("I didn't answer."));
 
     private string DescribeTry(string response, int index)
     {

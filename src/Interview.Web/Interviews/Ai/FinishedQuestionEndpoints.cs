@@ -1,0 +1,90 @@
+using Interview.Data.Sessions;
+using Interview.Mocks.Ai;
+using Interview.Mocks.Prompts;
+using Interview.Playback.Formatting;
+using Interview.Questions;
+using Interview.Questions.Kinds.Open;
+using Interview.Web.Library.Answering;
+using Interview.Web.Library.Answering.Feedback;
+using Interview.Web.Library.Answering.Parts;
+using Interview.Web.Shared.Visitors;
+using Microsoft.AspNetCore.Mvc;
+
+namespace Interview.Web.Interviews.Ai;
+
+/// <summary>
+/// Asks a model about a question that the learner has finished. A request names it with an
+/// <see cref="AnswerReceipt"/>, and the server writes the prompt.
+/// </summary>
+internal sealed class FinishedQuestionEndpoints(
+    QuestionBank bank,
+    AnswerReceiptProtector receipts,
+    FinishedQuestions questions,
+    TimedActivities activities,
+    AiEndpoints ai)
+{
+    /// <summary>This has room for the receipt of the longest answers.</summary>
+    private const int MaxRequestBytes = 400_000;
+
+    public static void Map(IEndpointRouteBuilder routes)
+    {
+        var asks = routes.MapGroup("").WithMetadata(new RequestSizeLimitAttribute(MaxRequestBytes));
+        asks.MapPut(
+            RubricInput.ReplyUrl,
+            (Request body, FinishedQuestionEndpoints endpoints, HttpContext context) => endpoints.Hear(body, context));
+        asks.MapPut(
+            "/speak/why",
+            (Request body, FinishedQuestionEndpoints endpoints, HttpContext context) => endpoints.Ask(body, context));
+    }
+
+    /// <summary>Has the model hear a written answer.</summary>
+    private Task<IResult> Hear(Request body, HttpContext context) => Authorize(body, context, (receipt, card) =>
+    {
+        var prompt = card.Question is OpenQuestion open && receipt.Words.Length > 0
+            ? new AnswerPrompt(open.Prompt.Plain, [.. open.Rubric.Select(point => point.Text.Plain)], receipt.Words)
+            : null;
+        return ai.Hear(prompt, context, key: null, Task.FromResult);
+    });
+
+    /// <summary>Has the model answer the learner's own question.</summary>
+    private async Task<IResult> Ask(Request body, HttpContext context)
+    {
+        if (string.IsNullOrWhiteSpace(body.Question))
+        {
+            return AiEndpoints.Refuse("Type your question first.");
+        }
+
+        if (body.Question.Length > WhyPrompt.MaxQuestionLength)
+        {
+            var limit = Numbers.FormatCount(WhyPrompt.MaxQuestionLength);
+            return AiEndpoints.Refuse($"{ChatResult.TooLong.Error} Shorten your question to {limit} characters.");
+        }
+
+        return await Authorize(
+            body, context, (_, card) => ai.Ask(new QuestionMaterial(bank, card).CreatePrompt(body.Question), context));
+    }
+
+    /// <summary>Goes on only if the learner has finished the question, and it isn't in a running exam.</summary>
+    private async Task<IResult> Authorize(
+        Request body, HttpContext context, Func<AnswerReceipt, QuestionCardState, Task<IResult>> next)
+    {
+        var cancel = context.RequestAborted;
+        if (receipts.Unprotect(body.Receipt, context.User.GetVisitorId()) is not { } receipt
+            || await questions.Find(receipt, cancel) is not { } card)
+        {
+            return AiEndpoints.Refuse(
+                "The model answers only about a question that you've finished.", StatusCodes.Status403Forbidden);
+        }
+
+        if (await activities.IsInRunningExam(receipt.Learner, receipt.QuestionId, cancel))
+        {
+            return AiEndpoints.Refuse("This question is in an exam that you're taking. Finish the exam first.");
+        }
+
+        return await next(receipt, card);
+    }
+
+    /// <param name="Receipt">The protected <see cref="AnswerReceipt"/> that the page was given.</param>
+    /// <param name="Question">What the learner wants to know.</param>
+    private sealed record Request(string? Receipt, string? Question);
+}
