@@ -10,10 +10,11 @@ const keptMs = 30 * 24 * 3600 * 1000;
 const keepaliveMost = 60000; // bytes that a browser still sends for a page that has gone
 const prefix = "draft ";
 
-const failures = { 400: "refused", 401: "refused", 404: "refused", 413: "large" }; // any other status is retried
+const failures = { 400: "refused", 401: "signedOut", 404: "refused", 413: "large" }; // any other status is retried
 const troubles = {
   large: "Not saved: this is too long. Shorten it, or copy it somewhere safe.",
   refused: "Not saved: you can't change this here anymore. This browser keeps your text.",
+  signedOut: "Not saved: your sign-in has expired. Reload this page. This browser keeps your text.",
   deleted: "Not saved: this was deleted, or you've lost access to it.",
 };
 
@@ -28,7 +29,7 @@ class Draft extends EventTarget {
   static all = new Map();
   fields = null; // null while they are as the page came
   number = 0;
-  state = "clean"; // or saving, slow, saved, conflict, large, refused, deleted
+  state = "clean"; // or saving, slow, saved, conflict, large, refused, signedOut, deleted
   other = null; // in a conflict, what the server has
   sent = null; // the digest of a tab's fields from when their form is sent until its response or the next change
   #own = []; // digests of what it has held: a reply may be lost, or another tab may have sent it

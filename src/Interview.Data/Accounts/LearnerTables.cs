@@ -155,7 +155,7 @@ internal static class LearnerTables
         new LearnerTable<SignInRow>(
             "sign-ins",
             (db, learner) => db.SignIns.Where(row => row.AccountId == learner),
-            row => new { row.Browser, row.At, row.SeenAt, row.Provider, row.Domain }),
+            row => new { row.Browser, row.At, row.SeenAt, row.RenewedAt, row.Provider, row.Domain }),
         new LearnerTable<IdentityUserLogin<Guid>>(
             "providers",
             (db, learner) => db.Set<IdentityUserLogin<Guid>>().Where(row => row.UserId == learner),

@@ -55,29 +55,40 @@ public sealed class SignIns(ITransactionRunner transactions, IDbContextFactory<I
     /// </summary>
     public async Task<bool> IsValid(Guid user, Guid? signIn, CancellationToken cancel = default)
     {
+        if (signIn is { } id)
+        {
+            return await FindRenewalTime(user, id, cancel) is not null;
+        }
+
         await using var db = await contexts.CreateDbContextAsync(cancel);
-        if (signIn is null)
-        {
-            return await db.Users.AnyAsync(
-                row => row.Id == user && !db.Accounts.Any(account => account.Id == user), cancel);
-        }
-
-        var seen = await QueryActive(db, user)
-            .Where(row => row.Id == signIn)
-            .Select(row => (DateTimeOffset?)row.SeenAt)
-            .SingleOrDefaultAsync(cancel);
-        if (seen is null)
-        {
-            return false;
-        }
-
-        if (seen.Value + LastSeenInterval <= time.GetNow())
-        {
-            await UpdateLastSeen(user, signIn.Value, cancel);
-        }
-
-        return true;
+        return await db.Users.AnyAsync(
+            row => row.Id == user && !db.Accounts.Any(account => account.Id == user), cancel);
     }
+
+    /// <summary>
+    /// Returns when a sign-in began or was last renewed, or null if it isn't valid. This counts as a use of it.
+    /// </summary>
+    public async Task<DateTimeOffset?> FindRenewalTime(Guid account, Guid signIn, CancellationToken cancel = default)
+    {
+        await using var db = await contexts.CreateDbContextAsync(cancel);
+        var found = await QueryActive(db, account)
+            .Where(row => row.Id == signIn)
+            .Select(row => new { row.SeenAt, RenewedAt = row.RenewedAt ?? row.At })
+            .SingleOrDefaultAsync(cancel);
+        if (found is not null && found.SeenAt + LastSeenInterval <= time.GetNow())
+        {
+            await UpdateLastSeen(account, signIn, cancel);
+        }
+
+        return found?.RenewedAt;
+    }
+
+    /// <summary>Records when the company's provider confirmed a sign-in. It still ends after 90 days.</summary>
+    public Task SetRenewalTime(Guid signIn, DateTimeOffset renewedAt, CancellationToken cancel = default) =>
+        transactions.Run(
+            db => db.SignIns.Where(row => row.Id == signIn)
+                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.RenewedAt, renewedAt)),
+            cancel);
 
     /// <summary>Lists an account's active sign-ins, most recently used first.</summary>
     public async Task<IReadOnlyList<SignIn>> ListForAccount(Guid account, CancellationToken cancel = default)

@@ -17,6 +17,9 @@ internal sealed class SignInRow
 
     public required DateTimeOffset SeenAt { get; init; }
 
+    /// <summary>When the company's provider last confirmed the user, or null if that was at <see cref="At"/>.</summary>
+    public DateTimeOffset? RenewedAt { get; init; }
+
     /// <summary>The provider that verified a company email address, or null for other sign-in methods.</summary>
     public string? Provider { get; init; }
 

@@ -11,6 +11,7 @@ using Interview.Web.Accounts.Passwords;
 using Interview.Web.Accounts.Passwords.Blocklist;
 using Interview.Web.Accounts.Providers;
 using Interview.Web.Accounts.Registering;
+using Interview.Web.Accounts.Renewing;
 using Interview.Web.Accounts.SecondFactors;
 using Interview.Web.Accounts.SigningIn;
 using Interview.Web.Shared.Configuration;
@@ -49,6 +50,7 @@ internal static class AccountServices
             .AddSingleton(SignInRule.Read(configuration))
             .AddScoped<ProviderSignIn>()
             .AddScoped<ProviderEmailSync>()
+            .AddScoped<CompanyRenewal>()
             .AddScoped<AccountMerge>()
             .AddScoped<CircuitTeamAccess>()
             .AddScoped<CircuitHandler, SignInCircuitHandler>()
@@ -72,6 +74,7 @@ internal static class AccountServices
         routes.MapPasskeys();
         routes.MapPasskeySetup();
         routes.MapProviders();
+        RenewalEndpoint.Map(routes);
     }
 
     /// <summary>Adds the providers, and the cookies that last from one step of a sign-in to the next.</summary>

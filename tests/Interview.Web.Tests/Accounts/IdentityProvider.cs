@@ -41,10 +41,12 @@ public sealed class IdentityProvider : IAsyncDisposable
         });
         _site.MapPost("/par", context => PushedAuthorization!(context));
         _site.MapGet("/keys", () => new { keys = new[] { PublicKey() } });
-        _site.MapGet("/authorize", (string redirect_uri, string state, string? nonce) =>
+        _site.MapGet("/authorize", (string redirect_uri, string state, string? nonce, string? prompt) =>
         {
             _nonce = nonce;
-            return Results.Redirect($"{redirect_uri}?code={Code}&state={Uri.EscapeDataString(state)}");
+            Prompts.Add(prompt);
+            var result = Error is null ? $"code={Code}" : $"error={Error}";
+            return Results.Redirect($"{redirect_uri}?{result}&state={Uri.EscapeDataString(state)}");
         });
         _site.MapPost("/token", async (HttpRequest request) =>
         {
@@ -62,6 +64,12 @@ public sealed class IdentityProvider : IAsyncDisposable
 
     /// <summary>The ID of the user who's signed in at the provider.</summary>
     public int Person { get; set; } = 1;
+
+    /// <summary>The error that the authorization endpoint returns instead of a code, if any.</summary>
+    public string? Error { get; set; }
+
+    /// <summary>The <c>prompt</c> parameter of each authorization request so far.</summary>
+    public IList<string?> Prompts { get; } = [];
 
     /// <summary>The user's email address, or null to omit it.</summary>
     public string? Email { get; set; }

@@ -199,7 +199,7 @@ public sealed class ProviderTests(ProviderTests.ConnectedApp app) : IClassFixtur
     }
 
     /// <summary>The app with providers of both protocols.</summary>
-    public sealed class ConnectedApp : App
+    public class ConnectedApp : App
     {
         public IdentityProvider Provider { get; } = new();
 

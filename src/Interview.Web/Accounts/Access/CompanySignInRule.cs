@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Identity;
 namespace Interview.Web.Accounts.Access;
 
 /// <summary>Whether every sign-in must go through the company's provider: <c>Site:RequireCompanySignIn</c>.</summary>
-internal sealed class CompanySignInRule
+public sealed class CompanySignInRule
 {
     private const string Key = "Site:RequireCompanySignIn";
 
@@ -15,7 +15,7 @@ internal sealed class CompanySignInRule
 
     /// <summary>Reads the setting. <c>Site:SignUp</c> defines the company's providers and domains.</summary>
     /// <exception cref="SettingException">It's invalid, or doesn't fit <c>Site:SignUp</c>.</exception>
-    public CompanySignInRule(IConfiguration configuration, SignUpRule signUp)
+    internal CompanySignInRule(IConfiguration configuration, SignUpRule signUp)
     {
         _signUp = signUp;
         IsOn = configuration.IsEnabled(Key);

@@ -11,6 +11,9 @@ internal static partial class AccountEvents
     [LoggerMessage(LogLevel.Information, "Account {Account} signed in: sign-in {SignIn}.")]
     public static partial void SignedIn(this ILogger log, Guid account, Guid signIn);
 
+    [LoggerMessage(LogLevel.Information, "The provider didn't confirm account {Account}, so sign-in {SignIn} ended.")]
+    public static partial void SignInNotRenewed(this ILogger log, Guid account, Guid signIn);
+
     /// <summary>Logs a failed sign-in.</summary>
     /// <param name="account">The account's ID, or null if there's no such account.</param>
     /// <param name="factor">The authentication factor that was invalid.</param>

@@ -16,6 +16,24 @@ internal static class ProviderEndpoints
         routes.MapPost("/account/providers/remove", Remove).RequireAuthorization(SignInClaims.RecentSignInPolicy);
     }
 
+    /// <summary>Redirects to a provider, or logs why that failed and returns false.</summary>
+    public static async Task<bool> TryChallenge(
+        ProviderSettings provider, AuthenticationProperties request, ProviderFailureLog failures, HttpContext context)
+    {
+        PendingSignInCookies.DeleteOldest(context);
+        try
+        {
+            await context.ChallengeAsync(provider.Name, request);
+            return true;
+        }
+        catch (Exception reason) when (!context.RequestAborted.IsCancellationRequested)
+        {
+            // Discovery and pushed authorization call the provider, and each kind of failure has its own exception.
+            failures.Record(provider.Name, $"It couldn't start. {ProviderErrors.Describe(reason, provider)}");
+            return false;
+        }
+    }
+
     /// <summary>
     /// Redirects to a provider. It's a GET because our forms can't lead to another site, and it changes no state.
     /// </summary>
@@ -35,18 +53,8 @@ internal static class ProviderEndpoints
         var next = LocalUrl.GetOrDefault(returnUrl, "/account");
         var redirectUrl = $"/account/provider?returnUrl={Uri.EscapeDataString(next)}";
         var properties = signIn.ConfigureExternalAuthenticationProperties(provider, redirectUrl);
-        PendingSignInCookies.DeleteOldest(context);
-        try
-        {
-            await context.ChallengeAsync(provider, properties);
-            return TypedResults.Empty;
-        }
-        catch (Exception reason) when (!context.RequestAborted.IsCancellationRequested)
-        {
-            // Discovery and pushed authorization call the provider, and each kind of failure has its own exception.
-            failures.Record(provider, $"It couldn't start. {ProviderErrors.Describe(reason, settings)}");
-            return TypedResults.LocalRedirect(ProviderSchemes.RefusedUrl);
-        }
+        var isRedirected = await TryChallenge(settings, properties, failures, context);
+        return isRedirected ? TypedResults.Empty : TypedResults.LocalRedirect(ProviderSchemes.RefusedUrl);
     }
 
     private static async Task<IResult> Remove(

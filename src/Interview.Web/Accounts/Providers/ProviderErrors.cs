@@ -12,6 +12,10 @@ internal static partial class ProviderErrors
     /// <summary>Whether the user canceled, or the provider doesn't let them use this app.</summary>
     public static bool IsAccessDenied(Exception failure) => failure.Data["error"] is "access_denied";
 
+    /// <summary>Whether the provider can't confirm the user without showing them a page.</summary>
+    public static bool NeedsUser(Exception failure) => failure.Data["error"]
+        is "login_required" or "interaction_required" or "consent_required" or "account_selection_required";
+
     /// <summary>Describes a failure. Providers can echo what they received, so credentials are removed.</summary>
     public static string Describe(Exception failure, ProviderSettings provider, string? authorizationCode = null)
     {

@@ -1,6 +1,7 @@
 using System.Net.Http.Headers;
 using System.Security.Claims;
 using System.Text.Json;
+using Interview.Web.Accounts.Renewing;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.OAuth;
 using Microsoft.AspNetCore.Authentication.OpenIdConnect;
@@ -75,7 +76,7 @@ internal static class ProviderSchemes
         // Some providers return the email address only from the UserInfo endpoint.
         openId.GetClaimsFromUserInfoEndpoint = true;
         openId.ClaimActions.MapUniqueJsonKey(ProviderClaims.EmailVerifiedClaim, ProviderClaims.EmailVerifiedClaim);
-        openId.Events.OnTicketReceived = context =>
+        openId.Events.OnTicketReceived = async context =>
         {
             CheckEmail(context.Principal!, provider, GetLogger(context.HttpContext));
             context.Principal = context.Principal!.WithEssentialClaims();
@@ -83,7 +84,12 @@ internal static class ProviderSchemes
             // The provider decides how long these are, and the app doesn't use them.
             context.Properties!.Items.Remove(OpenIdConnectSessionProperties.SessionState);
             context.Properties.Items.Remove(OpenIdConnectSessionProperties.CheckSessionIFrame);
-            return Task.CompletedTask;
+            if (CompanyRenewal.IsRenewal(context.Properties))
+            {
+                var renewal = context.HttpContext.RequestServices.GetRequiredService<CompanyRenewal>();
+                context.Response.Redirect(await renewal.Complete(context.Properties, provider.Name, context.Principal));
+                context.HandleResponse();
+            }
         };
         PendingSignInCookies.Configure(openId.NonceCookie);
     }
@@ -119,8 +125,29 @@ internal static class ProviderSchemes
     {
         options.SignInScheme = IdentityConstants.ExternalScheme;
         options.CallbackPath = provider.Callback;
-        options.Events.OnRemoteFailure = context => HandleFailure(context, provider);
+        options.Events.OnRemoteFailure = context => CompanyRenewal.IsRenewal(context.Properties)
+            ? HandleRenewalFailure(context, provider)
+            : HandleFailure(context, provider);
         PendingSignInCookies.Configure(options.CorrelationCookie);
+    }
+
+    private static async Task HandleRenewalFailure(RemoteFailureContext context, ProviderSettings provider)
+    {
+        var failure = context.Failure!;
+        var services = context.HttpContext.RequestServices;
+        var renewal = services.GetRequiredService<CompanyRenewal>();
+        if (ProviderErrors.NeedsUser(failure) || ProviderErrors.IsAccessDenied(failure))
+        {
+            context.Response.Redirect(await renewal.End(context.Properties!));
+        }
+        else
+        {
+            services.GetRequiredService<ProviderFailureLog>()
+                .Record(provider.Name, ProviderErrors.Describe(failure, provider, context.Request.Query["code"]));
+            context.Response.Redirect(await renewal.Postpone(context.Properties!));
+        }
+
+        context.HandleResponse();
     }
 
     private static Task HandleFailure(RemoteFailureContext context, ProviderSettings provider)

@@ -8,6 +8,7 @@ using Interview.Web.Accounts.Authenticators;
 using Interview.Web.Accounts.Logging;
 using Interview.Web.Accounts.Merging;
 using Interview.Web.Accounts.Providers;
+using Interview.Web.Accounts.Renewing;
 using Interview.Web.Accounts.SecondFactors;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Authentication;
@@ -151,11 +152,7 @@ internal sealed class AccountSignIn : SignInManager<Account>
         }
 
         var identity = CreateIdentity(user.Id, signIn, hasBothFactors);
-        if (_companyRule.IsOn && (_companyRule.IsCompanyLogin(login) || Context.User.HasCompanyClaim()))
-        {
-            identity.AddClaim(SignInClaims.CreateCompanyClaim());
-        }
-
+        await AddCompanyClaims(identity, signIn, login);
         Context.User = new ClaimsPrincipal(identity);
         await Context.SignInAsync(AuthenticationScheme, Context.User, new() { IsPersistent = true });
     }
@@ -214,6 +211,34 @@ internal sealed class AccountSignIn : SignInManager<Account>
     private async Task<bool> HasCompanyLogin() =>
         _companyRule.IsCompanyLogin(await GetExternalLoginInfoAsync())
         || (Context.User.HasCompanyClaim() && (await Context.AuthenticateAsync(AccountMerge.Scheme)).Succeeded);
+
+    /// <summary>
+    /// Marks a sign-in that came through the company's provider, or that replaces one that did. The replacement is due
+    /// for renewal at the same time, so that changing a password can't put that off.
+    /// </summary>
+    private async Task AddCompanyClaims(ClaimsIdentity identity, Guid signIn, ExternalLoginInfo? login)
+    {
+        string? provider;
+        if (_companyRule.IsOn && _companyRule.IsCompanyLogin(login))
+        {
+            provider = login!.LoginProvider;
+        }
+        else if (Context.User.HasCompanyClaim() && Context.Features.Get<CompanySession>() is { } replaced)
+        {
+            provider = replaced.User.FindCompanyProvider();
+            await _signIns.SetRenewalTime(signIn, replaced.RenewedAt);
+        }
+        else
+        {
+            return;
+        }
+
+        identity.AddClaim(SignInClaims.CreateCompanyClaim());
+        if (provider is not null)
+        {
+            identity.AddClaim(SignInClaims.CreateProviderClaim(provider));
+        }
+    }
 
     private ClaimsIdentity CreateIdentity(Guid account, Guid signIn, bool hasBothFactors)
     {

@@ -14,6 +14,7 @@ internal static class SignInClaims
     private const string MultiFactor = "mfa";
 
     private const string Company = "company";
+    private const string CompanyProvider = "provider";
 
     private static readonly TimeSpan MaxRecentAge = TimeSpan.FromMinutes(15);
 
@@ -35,6 +36,12 @@ internal static class SignInClaims
 
     /// <summary>Whether the session began at the company's provider.</summary>
     public static bool HasCompanyClaim(this ClaimsPrincipal user) => user.HasClaim(Method, Company);
+
+    /// <summary>Names the company's provider at which a session began.</summary>
+    public static Claim CreateProviderClaim(string provider) => new(CompanyProvider, provider);
+
+    /// <summary>The company's provider at which the session began, or null if the cookie names none.</summary>
+    public static string? FindCompanyProvider(this ClaimsPrincipal user) => user.FindFirstValue(CompanyProvider);
 
     /// <summary>Determines whether the user authenticated within the last 15 minutes.</summary>
     public static bool IsSignedInRecently(this ClaimsPrincipal user, TimeProvider time) =>

@@ -11,6 +11,7 @@ internal static class SignInErrors
         "provider" => "The other site didn't confirm who you are. Try again, or sign in another way.",
         "denied" => "The other site denied the sign-in. If you didn't cancel it, ask your administrator for access.",
         "company" => "This site requires you to sign in with your company account.",
+        "expired" => "Your company sign-in has expired. Sign in again to continue.",
         "blocked" => "This account is blocked. Ask the people who run this site.",
         _ => null,
     };

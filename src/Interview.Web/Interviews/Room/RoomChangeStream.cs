@@ -9,22 +9,27 @@ namespace Interview.Web.Interviews.Room;
 internal static class RoomChangeStream
 {
     /// <summary>Streams the latest change number, and each later one, as server-sent events.</summary>
+    [DefersCookieCheck]
     public static async Task<IResult> Stream(
         Guid id, MockSessions sessions, IHostApplicationLifetime app, HttpContext context)
     {
         var cancel = context.RequestAborted;
-        if (context.User.GetVisitorId() is not { } user || await sessions.Find(user, id, cancel) is null)
+        if (context.User.GetVisitorId() is not { } user
+            || context.Features.Get<DeferredCookieCheck>() is not { } cookie
+            || !await cookie.IsValid()
+            || await sessions.Find(user, id, cancel) is null)
         {
             return TypedResults.NotFound();
         }
 
-        return TypedResults.ServerSentEvents(Follow(sessions, user, id, app.ApplicationStopping, cancel));
+        return TypedResults.ServerSentEvents(Follow(sessions, user, id, cookie, app.ApplicationStopping, cancel));
     }
 
     private static async IAsyncEnumerable<SseItem<int>> Follow(
         MockSessions sessions,
         Guid user,
         Guid id,
+        DeferredCookieCheck cookie,
         CancellationToken stopping,
         [EnumeratorCancellation] CancellationToken cancel)
     {
@@ -32,7 +37,9 @@ internal static class RoomChangeStream
         using var linkedSource = CancellationTokenSource.CreateLinkedTokenSource(stopping, cancel);
         await using var changes = sessions.WatchChanges(user, id, linkedSource.Token)
             .GetAsyncEnumerator(linkedSource.Token);
-        while (await MoveNextUnlessStopping(changes, stopping))
+
+        // A stream can outlive the sign-in that opened it.
+        while (await MoveNextUnlessStopping(changes, stopping) && await cookie.IsValid())
         {
             yield return new SseItem<int>(changes.Current);
         }

@@ -7,6 +7,7 @@ using Interview.Data.Visitors;
 using Interview.Questions;
 using Interview.Web.Accounts;
 using Interview.Web.Accounts.Access;
+using Interview.Web.Accounts.Renewing;
 using Interview.Web.Accounts.SecondFactors;
 using Interview.Web.Accounts.SigningIn;
 using Interview.Web.Hiring.Api;
@@ -121,6 +122,7 @@ internal static class InterviewApp
         app.UseMiddleware<AnonymousAssetMiddleware>();
         app.UseAuthentication();
         app.UseMiddleware<ReauthenticationMiddleware>();
+        app.UseMiddleware<RenewalMiddleware>();
         app.UseMiddleware<RequireSignInMiddleware>();
         app.UseMiddleware<NewVisitorLimitMiddleware>();
     }

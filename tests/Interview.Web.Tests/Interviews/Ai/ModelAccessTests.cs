@@ -117,7 +117,8 @@ public sealed class ModelAccessTests(ModelAccessTests.ModelApp app) : IClassFixt
         var own = app.Services.GetRequiredService<OwnQuestions>();
         var id = own.NewIds().First();
         var text = $"---\nid: {id}\ntitle: Leases\nkind: open\ntopic: replication/quorum\nlevel: 3\n---\n\n"
-            + "Why do leases expire?\n\n## Model answer\n\nHolders crash.\n\n## Rubric\n\n- They crash.\n- They hang.\n";
+            + "Why do leases expire?\n\n## Model answer\n\nHolders crash.\n\n"
+            + "## Rubric\n\n- A holder can crash.\n- A holder can hang.\n- Others need the lock.\n";
         var learner = await app.FindOwner(await _browser.StartQuiz());
         await own.Add(learner, [own.Parse(id, text).Question!], Cancel);
         using var compared = await _browser.Submit($"/questions/{id}", "form.question", ("answer", "They may crash."));
