@@ -17,7 +17,7 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
     // If you encounter a merge conflict in the line below, it means you need to
     // discard one of the migration branches and recreate its migrations on top of
     // the other branch. See https://aka.ms/efcore-docs-migrations-conflicts for more info.
-    public override string LastMigrationId => "20270109215039_Format10";
+    public override string LastMigrationId => "20270109220208_Format10";
 
     protected override void BuildModel(ModelBuilder modelBuilder)
     {
@@ -2752,6 +2752,10 @@ partial class PostgreSqlDbModelSnapshot : ModelSnapshot
                 b.Property<string>("Provider")
                     .HasColumnType("text")
                     .HasColumnName("provider");
+
+                b.Property<DateTimeOffset?>("RenewedAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("renewed_at");
 
                 b.Property<DateTimeOffset>("SeenAt")
                     .HasColumnType("timestamp with time zone")

@@ -16,7 +16,7 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
     // If you encounter a merge conflict in the line below, it means you need to
     // discard one of the migration branches and recreate its migrations on top of
     // the other branch. See https://aka.ms/efcore-docs-migrations-conflicts for more info.
-    public override string LastMigrationId => "20270109215027_Format10";
+    public override string LastMigrationId => "20270109220140_Format10";
 
     protected override void BuildModel(ModelBuilder modelBuilder)
     {
@@ -2747,6 +2747,10 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                 b.Property<string>("Provider")
                     .HasColumnType("TEXT")
                     .HasColumnName("provider");
+
+                b.Property<long?>("RenewedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("renewed_at");
 
                 b.Property<long>("SeenAt")
                     .HasColumnType("INTEGER")

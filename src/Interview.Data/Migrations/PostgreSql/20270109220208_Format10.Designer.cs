@@ -13,7 +13,7 @@ using Npgsql.EntityFrameworkCore.PostgreSQL.Metadata;
 namespace Interview.Data.Migrations.PostgreSql;
 
 [DbContext(typeof(PostgreSqlDb))]
-[Migration("20270109215039_Format10")]
+[Migration("20270109220208_Format10")]
 partial class Format10
 {
     /// <inheritdoc />
@@ -2750,6 +2750,10 @@ partial class Format10
                 b.Property<string>("Provider")
                     .HasColumnType("text")
                     .HasColumnName("provider");
+
+                b.Property<DateTimeOffset?>("RenewedAt")
+                    .HasColumnType("timestamp with time zone")
+                    .HasColumnName("renewed_at");
 
                 b.Property<DateTimeOffset>("SeenAt")
                     .HasColumnType("timestamp with time zone")

@@ -10,6 +10,12 @@ public partial class Format10 : Migration
     /// <inheritdoc />
     protected override void Up(MigrationBuilder migrationBuilder)
     {
+        migrationBuilder.AddColumn<long>(
+            name: "renewed_at",
+            table: "sign_ins",
+            type: "INTEGER",
+            nullable: true);
+
         migrationBuilder.AddColumn<bool>(
             name: "plays_run",
             table: "live_interviews",
@@ -27,6 +33,10 @@ public partial class Format10 : Migration
     /// <inheritdoc />
     protected override void Down(MigrationBuilder migrationBuilder)
     {
+        migrationBuilder.DropColumn(
+            name: "renewed_at",
+            table: "sign_ins");
+
         migrationBuilder.DropColumn(
             name: "plays_run",
             table: "live_interviews");

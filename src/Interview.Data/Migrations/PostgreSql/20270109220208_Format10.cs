@@ -1,3 +1,4 @@
+using System;
 using Microsoft.EntityFrameworkCore.Migrations;
 
 #nullable disable
@@ -10,6 +11,12 @@ public partial class Format10 : Migration
     /// <inheritdoc />
     protected override void Up(MigrationBuilder migrationBuilder)
     {
+        migrationBuilder.AddColumn<DateTimeOffset>(
+            name: "renewed_at",
+            table: "sign_ins",
+            type: "timestamp with time zone",
+            nullable: true);
+
         migrationBuilder.AddColumn<bool>(
             name: "plays_run",
             table: "live_interviews",
@@ -27,6 +34,10 @@ public partial class Format10 : Migration
     /// <inheritdoc />
     protected override void Down(MigrationBuilder migrationBuilder)
     {
+        migrationBuilder.DropColumn(
+            name: "renewed_at",
+            table: "sign_ins");
+
         migrationBuilder.DropColumn(
             name: "plays_run",
             table: "live_interviews");

@@ -12,7 +12,7 @@ using Microsoft.EntityFrameworkCore.Storage.ValueConversion;
 namespace Interview.Data.Migrations.Sqlite;
 
 [DbContext(typeof(SqliteDb))]
-[Migration("20270109215027_Format10")]
+[Migration("20270109220140_Format10")]
 partial class Format10
 {
     /// <inheritdoc />
@@ -2745,6 +2745,10 @@ partial class Format10
                 b.Property<string>("Provider")
                     .HasColumnType("TEXT")
                     .HasColumnName("provider");
+
+                b.Property<long?>("RenewedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("renewed_at");
 
                 b.Property<long>("SeenAt")
                     .HasColumnType("INTEGER")
