@@ -100,21 +100,25 @@ public sealed class IdempotentInvitations(TeamAuthorizer authorizer, EmailEncryp
         }
 
         var isSameRequest = stored.Body == batch.Body;
-        var isOutdated = isSameRequest && !await AreAllValid(context, stored.Links);
+        var working = isSameRequest ? await ListWorking(context, stored.Links) : [];
+        var isOutdated = working.Contains(null);
         var links = isSameRequest && !isOutdated ? stored.Links.ToList() : null;
         return new InvitationAnswer(links, IsRepeated: true, stored.Emails)
         {
             Assessment = stored.Assessment,
-            IsOutdated = isOutdated,
+            WorkingLinks = working,
         };
     }
 
-    /// <summary>A link stops working when it's withdrawn or replaced, or when its candidate is deleted.</summary>
-    private static async Task<bool> AreAllValid(TeamContext context, ImmutableArray<CandidateLink> links)
+    /// <summary>Replaces a link with null if it was withdrawn or replaced, or if its candidate was deleted.</summary>
+    private static async Task<List<CandidateLink?>> ListWorking(
+        TeamContext context, ImmutableArray<CandidateLink> links)
     {
         var hashes = links.Select(link => LinkKey.Hash(link.Key)).ToList();
-        var valid = context.Db.Candidates.Where(row => hashes.Contains(row.KeyHash!) && row.Name != null);
-        return await valid.CountAsync() == links.Length;
+        var working = await context.Db.Candidates.Where(row => hashes.Contains(row.KeyHash!) && row.Name != null)
+            .Select(row => row.Id)
+            .ToHashSetAsync();
+        return [.. links.Select(link => working.Contains(link.Candidate) ? link : null)];
     }
 
     private static async Task<InvitationAnswer> Add(TeamContext context, Guid assessment, Batch batch)

@@ -42,7 +42,10 @@ public sealed record InvitationAnswer(IReadOnlyList<CandidateLink>? Links, bool 
         [.. Repeated.Select(person => person.Email.Trim()).Distinct(StringComparer.OrdinalIgnoreCase)];
 
     /// <summary>Whether this repeats a request with a link that no longer works.</summary>
-    public bool IsOutdated { get; init; }
+    public bool IsOutdated => WorkingLinks.Contains(null);
+
+    /// <summary>A repeated request's links, in request order, with null for each that no longer works.</summary>
+    public IReadOnlyList<CandidateLink?> WorkingLinks { get; init; } = [];
 
     /// <summary>The assessment's ID.</summary>
     public Guid Assessment { get; init; }

@@ -46,16 +46,33 @@ internal sealed class ApiInvitationHandler(
             return ToProblem(result.Outcome);
         }
 
+        if (answer.IsOutdated)
+        {
+            return TypedResults.Problem(
+                "This request already succeeded, but one of its links no longer works: it was withdrawn or replaced, "
+                + "or its candidate was deleted. The links that still work are in candidates.",
+                statusCode: StatusCodes.Status409Conflict,
+                extensions: [KeyValuePair.Create<string, object?>("candidates", Describe(answer.WorkingLinks))]);
+        }
+
         if (answer.Links is not { } links)
         {
             return ToProblem(answer);
         }
 
-        var invited = people.Zip(links, (person, link) => new InvitedCandidate(
-            link.Candidate, person.Name, person.Email, invitations.GetUrl(link.Key, request), person.ExternalId));
         return TypedResults.Created(
             $"{ApiEndpoints.BasePath}/assessments/{assessment}/candidates",
-            new InvitedCandidates([.. invited], EmailStatusLabels.DescribeProblem(answer.Emails)));
+            new InvitedCandidates([.. Describe(links)], EmailStatusLabels.DescribeProblem(answer.Emails)));
+
+        List<InvitedCandidate> Describe(IReadOnlyList<CandidateLink?> given) =>
+        [
+            .. from pair in people.Zip(given)
+               let person = pair.First
+               let link = pair.Second
+               where link is not null
+               select new InvitedCandidate(
+                   link.Candidate, person.Name, person.Email, invitations.GetUrl(link.Key, request), person.ExternalId),
+        ];
     }
 
     private static ProblemHttpResult ToProblem(TeamOutcome refusal) => refusal == TeamOutcome.SetArchived
@@ -64,14 +81,6 @@ internal sealed class ApiInvitationHandler(
 
     private static ProblemHttpResult ToProblem(InvitationAnswer answer)
     {
-        if (answer.IsOutdated)
-        {
-            return ApiProblems.Create(
-                StatusCodes.Status409Conflict,
-                "This request already succeeded, but one of its links no longer works: it was withdrawn or replaced, "
-                + $"or its candidate was deleted. To invite them again, use a new {IdempotencyHeader}.");
-        }
-
         if (answer.IsRepeated)
         {
             return ApiProblems.Create(

@@ -155,6 +155,6 @@ public sealed partial class DecisionDialog(IJSRuntime js)
 
         var isCopied = await _module!.InvokeAsync<bool>("copy", email.Text);
         await _module!.InvokeVoidAsync("openMail", url);
-        return isCopied ? null : "Your browser didn't allow copying. If you send it from your mail, choose Dismiss.";
+        return isCopied ? null : "Your browser didn't allow copying, so they still count as not told.";
     }
 }

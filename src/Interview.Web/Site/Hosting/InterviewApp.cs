@@ -207,6 +207,9 @@ internal static class InterviewApp
             {
                 mud.SnackbarConfiguration.PositionClass = Defaults.Classes.Position.BottomCenter;
                 mud.SnackbarConfiguration.VisibleStateDuration = 6000;
+
+                // Each removal keeps its Undo for ten seconds, and the latest must not wait behind the others.
+                mud.SnackbarConfiguration.MaxDisplayedSnackbars = 20;
                 mud.SnackbarConfiguration.ShowTransitionDuration = 150;
                 mud.SnackbarConfiguration.HideTransitionDuration = 150;
             })

@@ -109,6 +109,9 @@ public sealed class ApiTests(SmallApp app) : IClassFixture<SmallApp>
         var refusal = await client.Sends(HttpMethod.Post, url, HttpStatusCode.Conflict, Three, "one");
 
         Assert.Contains("no longer works", refusal.GetProperty("detail").GetString(), StringComparison.Ordinal);
+        Assert.Equal(
+            [$"{first.GetProperty("candidates")[0]}", $"{first.GetProperty("candidates")[2]}"],
+            refusal.GetProperty("candidates").EnumerateArray().Select(candidate => $"{candidate}"));
     }
 
     [Fact]

@@ -77,6 +77,19 @@ public sealed class ConcurrentEditTests(SmallApp app)
     }
 
     [Fact]
+    public async Task A_model_answer_and_a_rubric_point_are_merged()
+    {
+        await using var mine = await Workspace.Open(
+            app, "Why a lease?\n\n## Model answer\n\nOld.\n\n## Rubric\n\n- It expires\n- It's renewed");
+        await using var theirs = mine.OpenAgain();
+        await theirs.Fill("Rubric point 1", "It runs out");
+
+        await mine.Fill("Model answer", "Mine.");
+
+        Assert.Matches(@"(?s)Mine\..*It runs out", await LoadText(mine));
+    }
+
+    [Fact]
     public async Task Using_theirs_keeps_the_other_fields_that_a_browser_restored()
     {
         await using var set = await Workspace.Open(app, Own);

@@ -101,5 +101,5 @@ public sealed partial class SetWorkspace(NavigationManager navigation, IDialogSe
 
     private Task ToggleShuffle(SetSection section) => _commands.ChangeWithUndo(
         State.Set.WithSection(0, section with { IsShuffled = !section.IsShuffled }),
-        section.IsShuffled ? "Everyone gets this order." : "Each candidate gets their own order.");
+        section.IsShuffled ? "Gave everyone this order." : "Gave each candidate their own order.");
 }

@@ -21,7 +21,10 @@ internal static class MergedFields
         new("other", form => string.Concat(form.OtherSections), (from, to) => to.OtherSections = from.OtherSections),
 
         // One person's key with another's options would be an answer that no one has seen.
-        new("answer", form => form.DescribeAnswer(), (from, to) => to.TakeAnswer(from)),
+        new("answer", DescribeKey, CopyKey),
+
+        // Only an open question has a model answer, so editing it conflicts with a change of the kind.
+        new("model answer", form => $"{form.Kind} {form.ModelAnswer}", (from, to) => to.ModelAnswer = from.ModelAnswer),
     ];
 
     /// <summary>The notes don't affect the score. The other parts depend on each other, so they're one.</summary>
@@ -31,4 +34,19 @@ internal static class MergedFields
         .. QuestionNotes.Names.Select(name => new QuestionField<QuestionNotes>(
             name, text => text.Notes[name], (from, to) => to.Notes[name] = from.Notes[name])),
     ];
+
+    /// <summary>Describes the answer without the model answer, which is a field of its own.</summary>
+    private static string DescribeKey(QuestionForm form)
+    {
+        var key = new QuestionForm();
+        CopyKey(form, key);
+        return key.DescribeAnswer();
+    }
+
+    private static void CopyKey(QuestionForm from, QuestionForm to)
+    {
+        var modelAnswer = to.ModelAnswer;
+        to.TakeAnswer(from);
+        to.ModelAnswer = modelAnswer;
+    }
 }

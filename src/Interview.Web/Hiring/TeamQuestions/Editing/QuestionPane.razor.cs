@@ -141,6 +141,12 @@ public sealed partial class QuestionPane(TeamQuestionStore questionStore, IDialo
             _editsAllSets = true;
         }
 
+        if (!IsEditable)
+        {
+            snackbar.Add("That can't be undone, because the question can no longer be edited.", Severity.Error);
+            return;
+        }
+
         if (Session.Draft.Form is null)
         {
             Session.Draft.TryShowForm();
