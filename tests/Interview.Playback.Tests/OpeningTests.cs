@@ -1,7 +1,6 @@
 using Interview.Architecture.Tests;
 using Interview.Playback.Narrators;
 using Interview.Playback.Runs;
-using Interview.Playback.Widgets;
 using static Interview.Playback.Tests.WidgetFrameTests;
 
 namespace Interview.Playback.Tests;

@@ -17,7 +17,8 @@ namespace Interview.Playback.Answers;
 /// <remarks>They have no controls, whose values can be the answer, and no link, which leads to the verdict.</remarks>
 public sealed class InterviewWidgetFactory(QuestionBank bank, Question question)
 {
-    private NameReplacer Names => field ??= new(question.Run?.Names ?? new Dictionary<string, string>());
+    private NameReplacer Names =>
+        field ??= new(question.Run?.Names ?? new Dictionary<string, string>(StringComparer.Ordinal));
 
     private RunWording Wording => new(question.Run?.Slots ?? RunWording.Default.Slots, HidesFix: true)
     {

@@ -103,6 +103,41 @@ public sealed class CompanyRenewalTests(CompanyRenewalTests.CompanyApp app)
     }
 
     [Fact]
+    public async Task An_overdue_sign_in_can_still_be_signed_out()
+    {
+        var user = await FindUser();
+        Pass(37);
+
+        using var form = new FormUrlEncodedContent([]);
+        using var signedOut = await _browser.PostAsync(new Uri("/account/sign-out", UriKind.Relative), form, Cancel);
+
+        Assert.Equal("/", signedOut.Target());
+        Assert.StartsWith("/account/sign-in", await Open("/account"), StringComparison.Ordinal);
+        Assert.Equal(0, Renewals);
+        Assert.False(await IsValidForCircuits(user));
+    }
+
+    [Fact]
+    public async Task The_page_with_my_data_renews_an_overdue_sign_in_instead_of_showing_nothing()
+    {
+        Pass(37);
+
+        Assert.Equal("/account/data", await Open("/account/data"));
+        Assert.Equal(1, Renewals);
+    }
+
+    [Fact]
+    public async Task A_typed_answer_that_is_sent_too_late_is_told_to_sign_in()
+    {
+        Pass(37);
+        var draft = new { fields = new { answer = (string[])["12"] }, number = 0 };
+
+        using var response = await _browser.PutAsJsonAsync($"/drafts/answers/{Guid.NewGuid()}/0", draft, Cancel);
+
+        Assert.Equal(HttpStatusCode.Unauthorized, response.StatusCode);
+    }
+
+    [Fact]
     public async Task A_form_that_is_sent_too_late_gives_its_text_back()
     {
         var step = await _browser.SkipTo(await _browser.StartSolo(), "dive-1");

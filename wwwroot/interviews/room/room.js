@@ -199,6 +199,8 @@ class MockRoom extends HTMLElement {
       } else if (answer?.status === 404) {
         // It was deleted, the person has signed out, or their match is over.
         this.dataset.home ? location.assign(this.dataset.home) : location.reload();
+      } else if (answer?.status === 401) {
+        location.reload(); // A company's sign-in is overdue, and opening a page renews it.
       } else if (isUnavailable(answer)) {
         this.#tell(waiting);
         this.#isStale = true;

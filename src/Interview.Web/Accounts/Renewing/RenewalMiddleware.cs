@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Data.Sessions;
+using Interview.Web.Accounts.SigningIn;
 using Interview.Web.Shared.Drafts;
 using Interview.Web.Shared.Errors;
 using Interview.Web.Shared.Visitors;
@@ -37,6 +38,11 @@ internal sealed class RenewalMiddleware(RequestDelegate next, TimedActivities ac
         {
             await StartRenewal(context);
         }
+        else if (isOverdue && IsSignOut(context.Request))
+        {
+            await SignOutEndpoints.SignOut(session.User, context);
+            context.Response.Redirect("/");
+        }
         else if (isOverdue)
         {
             await Refuse(context);
@@ -51,9 +57,14 @@ internal sealed class RenewalMiddleware(RequestDelegate next, TimedActivities ac
     {
         var path = context.Request.Path;
         var isSignInStep = path.StartsWithSegments("/account", StringComparison.OrdinalIgnoreCase)
+            && !path.Value!.StartsWith("/account/data", StringComparison.OrdinalIgnoreCase)
             && context.GetEndpoint()?.Metadata.GetMetadata<IAuthorizeData>() is null;
         return isSignInStep || ExemptPaths.Any(area => path.StartsWithSegments(area, StringComparison.Ordinal));
     }
+
+    /// <summary>An overdue sign-in has no user for the endpoint to sign out, so it's ended here.</summary>
+    private static bool IsSignOut(HttpRequest request) =>
+        HttpMethods.IsPost(request.Method) && request.Path == SignOutEndpoints.Url;
 
     private static bool AcceptsHtml(HttpRequest request) =>
         request.Headers.Accept.ToString().StartsWith("text/html", StringComparison.Ordinal);

@@ -48,7 +48,7 @@ public sealed class CookieValidator(
         var validator = http.RequestServices.GetRequiredService<CookieValidator>();
         if (meetsFactorRule && http.GetEndpoint()?.Metadata.GetMetadata<DefersCookieCheckAttribute>() is not null)
         {
-            http.Features.Set(new DeferredCookieCheck(() => validator.IsValid(user)));
+            http.Features.Set(new DeferredCookieCheck(hasAccountCookie, () => validator.IsValid(user)));
             return;
         }
 

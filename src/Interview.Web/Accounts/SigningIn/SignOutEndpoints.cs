@@ -1,3 +1,4 @@
+using System.Security.Claims;
 using Interview.Data.Accounts;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Identity;
@@ -9,25 +10,31 @@ namespace Interview.Web.Accounts.SigningIn;
 /// <remarks>The unused form parameters make ASP.NET Core validate the antiforgery token.</remarks>
 internal static class SignOutEndpoints
 {
+    public const string Url = "/account/sign-out";
+
     public static void MapSignOut(this IEndpointRouteBuilder routes)
     {
-        routes.MapPost("/account/sign-out", SignOutCurrent).RequireAuthorization();
+        routes.MapPost(Url, SignOutCurrent).RequireAuthorization();
         routes.MapPost("/account/sign-out-everywhere", SignOutEverywhere).RequireAuthorization();
         routes.MapPost("/account/sign-ins/{signIn:guid}/end", SignOutById).RequireAuthorization();
     }
 
-    private static async Task<IResult> SignOutCurrent(
-        [FromForm] string? _, AccountSignIn signIn, SignIns signIns, CookieValidator validator, HttpContext context)
+    /// <summary>Ends the sign-in that a cookie names, and removes the cookie.</summary>
+    public static async Task SignOut(ClaimsPrincipal user, HttpContext context)
     {
-        await EndSignIn(context.User.GetSignInId()!.Value, signIns, validator, context);
-        await signIn.SignOutAsync();
+        await EndSignIn(user, user.GetSignInId()!.Value, context.RequestServices);
+        await context.RequestServices.GetRequiredService<AccountSignIn>().SignOutAsync();
+    }
+
+    private static async Task<IResult> SignOutCurrent([FromForm] string? _, HttpContext context)
+    {
+        await SignOut(context.User, context);
         return TypedResults.LocalRedirect("/");
     }
 
-    private static async Task<IResult> SignOutById(
-        Guid signIn, [FromForm] string? _, SignIns signIns, CookieValidator validator, HttpContext context)
+    private static async Task<IResult> SignOutById(Guid signIn, [FromForm] string? _, HttpContext context)
     {
-        await EndSignIn(signIn, signIns, validator, context);
+        await EndSignIn(context.User, signIn, context.RequestServices);
         return TypedResults.LocalRedirect("/account");
     }
 
@@ -45,10 +52,10 @@ internal static class SignOutEndpoints
         return TypedResults.LocalRedirect("/");
     }
 
-    private static async Task EndSignIn(Guid signIn, SignIns signIns, CookieValidator validator, HttpContext context)
+    private static async Task EndSignIn(ClaimsPrincipal user, Guid signIn, IServiceProvider services)
     {
-        var account = context.User.GetVisitorId()!.Value;
-        await signIns.End(account, signIn);
-        validator.Invalidate(account);
+        var account = user.GetVisitorId()!.Value;
+        await services.GetRequiredService<SignIns>().End(account, signIn);
+        services.GetRequiredService<CookieValidator>().Invalidate(account);
     }
 }

@@ -1,3 +1,4 @@
+using Interview.Data.Questions;
 using Interview.Data.Sessions;
 using Interview.Mocks.Ai;
 using Interview.Mocks.Prompts;
@@ -21,6 +22,7 @@ internal sealed class FinishedQuestionEndpoints(
     AnswerReceiptProtector receipts,
     FinishedQuestions questions,
     TimedActivities activities,
+    LocalInstallation installation,
     AiEndpoints ai)
 {
     /// <summary>This has room for the receipt of the longest answers.</summary>
@@ -74,6 +76,12 @@ internal sealed class FinishedQuestionEndpoints(
         {
             return AiEndpoints.Refuse(
                 "The model answers only about a question that you've finished.", StatusCodes.Status403Forbidden);
+        }
+
+        // A visitor can put any text into a question of their own, so only the model's owner may ask about one.
+        if (OwnQuestions.IsOwn(receipt.QuestionId) && !installation.IsOwner(context))
+        {
+            return AiEndpoints.Refuse("This site's model doesn't answer about questions that you wrote or imported.");
         }
 
         if (await activities.IsInRunningExam(receipt.Learner, receipt.QuestionId, cancel))

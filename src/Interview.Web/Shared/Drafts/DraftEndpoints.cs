@@ -108,6 +108,7 @@ internal static class DraftEndpoints
         DeletedSubjects subjects,
         HttpContext context)
     {
+        var isSignedOut = false;
         var gaps = change.GetValues("answer");
         var text = gaps.Length == 1 ? gaps[0] : JoinGaps(gaps);
         if (text.Length > TypedAnswers.MaxTextLength)
@@ -127,6 +128,7 @@ internal static class DraftEndpoints
         {
             if (!await check.IsValid())
             {
+                isSignedOut = check.HasAccount;
                 return null;
             }
 
@@ -141,8 +143,15 @@ internal static class DraftEndpoints
 
         return stored is null ? await Refuse() : DraftChange.CreateResponse(text, stored, ToFields);
 
-        async Task<IResult> Refuse() =>
-            await subjects.IsSessionDeleted(session) ? DraftChange.Deleted : TypedResults.NotFound();
+        async Task<IResult> Refuse()
+        {
+            if (await subjects.IsSessionDeleted(session))
+            {
+                return DraftChange.Deleted;
+            }
+
+            return isSignedOut ? Results.Text("", statusCode: StatusCodes.Status401Unauthorized) : Results.NotFound();
+        }
 
         object ToFields(string storedText) =>
             new { Answer = gaps.Length > 1 ? storedText.Split(ClozeQuestion.Separator) : [storedText] };

@@ -52,6 +52,18 @@ public sealed class ChosenModelTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task My_own_model_hears_my_own_question_before_its_first_answer_is_stored()
+    {
+        var page = await ModelAccessTests.AnswerOwnQuestion(_app, _browser);
+        await Connect(_server.Address, Key);
+        await Press("choose", ("model", "small"));
+
+        await _browser.RequestReply(page);
+
+        Assert.Equal("Why do leases expire?", _server.Prompt.GetProperty("question").GetString());
+    }
+
+    [Fact]
     public async Task The_key_is_encrypted_is_in_no_page_or_download_and_never_goes_to_another_address()
     {
         _server.Status = 401;

@@ -112,20 +112,12 @@ public sealed class ModelAccessTests(ModelAccessTests.ModelApp app) : IClassFixt
     }
 
     [Fact]
-    public async Task An_own_question_is_heard_before_its_first_answer_is_stored()
+    public async Task A_hosted_model_is_not_given_a_question_that_the_visitor_wrote()
     {
-        var own = app.Services.GetRequiredService<OwnQuestions>();
-        var id = own.NewIds().First();
-        var text = $"---\nid: {id}\ntitle: Leases\nkind: open\ntopic: replication/quorum\nlevel: 3\n---\n\n"
-            + "Why do leases expire?\n\n## Model answer\n\nHolders crash.\n\n"
-            + "## Rubric\n\n- A holder can crash.\n- A holder can hang.\n- Others need the lock.\n";
-        var learner = await app.FindOwner(await _browser.StartQuiz());
-        await own.Add(learner, [own.Parse(id, text).Question!], Cancel);
-        using var compared = await _browser.Submit($"/questions/{id}", "form.question", ("answer", "They may crash."));
+        var refusal = await _browser.RequestReply(await AnswerOwnQuestion(app, _browser));
 
-        await _browser.RequestReply(await compared.Page());
-
-        Assert.Equal("Why do leases expire?", app.Model.Prompt.GetProperty("question").GetString());
+        Assert.False(WasModelAsked);
+        Assert.Contains("questions that you wrote", refusal.GetProperty("problem").GetString());
     }
 
     [Theory]
@@ -180,6 +172,20 @@ public sealed class ModelAccessTests(ModelAccessTests.ModelApp app) : IClassFixt
 
         Assert.False(WasModelAsked);
         Assert.Equal("This is too long for the model.", result.Error);
+    }
+
+    /// <summary>Adds a custom question about leases for a learner, and returns the page after their answer.</summary>
+    internal static async Task<IHtmlDocument> AnswerOwnQuestion(App app, HttpClient browser)
+    {
+        var own = app.Services.GetRequiredService<OwnQuestions>();
+        var id = own.NewIds().First();
+        var text = $"---\nid: {id}\ntitle: Leases\nkind: open\ntopic: replication/quorum\nlevel: 3\n---\n\n"
+            + "Why do leases expire?\n\n## Model answer\n\nHolders crash.\n\n"
+            + "## Rubric\n\n- A holder can crash.\n- A holder can hang.\n- Others need the lock.\n";
+        var learner = await app.FindOwner(await browser.StartQuiz());
+        await own.Add(learner, [own.Parse(id, text).Question!], Cancel);
+        using var compared = await browser.Submit($"/questions/{id}", "form.question", ("answer", "They may crash."));
+        return await compared.Page();
     }
 
     /// <summary>Lists the wrong options of a question that allow another try.</summary>
