@@ -45,7 +45,8 @@ internal static class PlanMerge
         var keepsAccountPlan = accountPlan is not null && !YieldsTo(accountPlan, visitorPlan, hasInterviewAhead);
         var kept = keepsAccountPlan ? accountPlan! : visitorPlan;
         var replaced = keepsAccountPlan ? visitorPlan : accountPlan;
-        var work = replaced?.Ticks.Where(entry => !ScheduleVerbs.Contains(GetVerb(entry.Key))) ?? [];
+        var work = replaced?.Ticks
+            .Where(entry => !ScheduleVerbs.Contains(GetVerb(entry.Key), StringComparer.Ordinal)) ?? [];
         var interviews = ListInterviews(accountPlan);
         if (!hasInterviewAhead)
         {

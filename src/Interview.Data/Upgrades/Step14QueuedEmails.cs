@@ -24,7 +24,7 @@ internal sealed class Step14QueuedEmails(EmailEncryption encryption) : IUpgradeS
                 rows => rows
                     .SetProperty(row => row.Later, kind)
                     .SetProperty(row => row.Details, pending.Serialize())
-                    .SetProperty(row => row.Locked, Array.Empty<byte>()),
+                    .SetProperty(row => row.Locked, []),
                 cancel);
         }
     }

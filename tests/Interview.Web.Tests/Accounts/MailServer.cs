@@ -42,7 +42,7 @@ public sealed class MailServer : IDisposable
     }
 
     /// <summary>Returns the emails that have arrived and weren't read yet.</summary>
-    public List<MimeMessage> TakeAll()
+    public IList<MimeMessage> TakeAll()
     {
         var mails = new List<MimeMessage>();
         while (_mails.Reader.TryRead(out var mail))

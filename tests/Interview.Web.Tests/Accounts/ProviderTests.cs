@@ -219,6 +219,7 @@ public sealed class ProviderTests(ProviderTests.ConnectedApp app) : IClassFixtur
         {
             await base.DisposeAsync();
             await Provider.DisposeAsync();
+            GC.SuppressFinalize(this);
         }
 
         protected override void ConfigureWebHost(IWebHostBuilder builder)

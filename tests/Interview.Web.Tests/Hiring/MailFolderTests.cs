@@ -1,4 +1,3 @@
-using Interview.Data.Emails;
 using Interview.Data.Hiring.Api;
 using Interview.Data.Hiring.Assessing;
 using Interview.Web.Accounts.Emails;

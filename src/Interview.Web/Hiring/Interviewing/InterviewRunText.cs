@@ -34,7 +34,7 @@ internal static class InterviewRunText
         var given = ScenarioLink.Read(question.Scenario!).Settings;
         var open = FindSettingsDrill(question)?.MaySet ?? [];
         var stated = scenario.Parameters
-            .Where(parameter => open.Contains(parameter.Name)
+            .Where(parameter => open.Contains(parameter.Name, StringComparer.Ordinal)
                 || settings.Text(parameter.Name) != given.Text(parameter.Name))
             .Select(parameter => bank.WordsOf(scenario).Describe(parameter, settings.Text(parameter.Name)))
             .ToList();

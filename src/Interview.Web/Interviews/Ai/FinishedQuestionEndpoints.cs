@@ -92,6 +92,7 @@ internal sealed class FinishedQuestionEndpoints(
         return await next(receipt, card);
     }
 
+    /// <summary>What a page sends.</summary>
     /// <param name="Receipt">The protected <see cref="AnswerReceipt"/> that the page was given.</param>
     /// <param name="Question">What the learner wants to know.</param>
     private sealed record Request(string? Receipt, string? Question);
