@@ -37,7 +37,7 @@ public sealed class MailingApp : AppWithClock
     {
         Pass(TimeSpan.FromMinutes(30));
         Assert.True(await Services.GetRequiredService<EmailOutbox>().SendDue(Cancel));
-        return _smtp.TakeAll();
+        return [.. _smtp.TakeAll()];
     }
 
     public override async ValueTask DisposeAsync()
