@@ -43,7 +43,7 @@ public sealed class CompanyRenewalTests(Chromium chromium, CompanyRenewalTests.C
         await Page.GotoAsync("/quiz/distributed-systems-30");
         await Age(hours: 25);
 
-        await Page.Locator("form.ways [value=practice]").ClickAsync();
+        await Page.Locator(".ways button:not([name])").ClickAsync();
 
         await Expect(Page.Locator("#question-heading")).ToContainTextAsync("Question 1 of 30");
         Assert.Equal(["none"], Provider.Prompts);
