@@ -69,6 +69,7 @@ class CandidateScreen extends PollingElement {
     this.setText("#connection", screen ? "" : "We lost the connection, and will keep trying.");
     if (screen && screen.view !== this.getAttribute("view")) {
       this.setAttribute("view", screen.view);
+      scrollTo({ top: 0, behavior: "instant" }); // A reload keeps the position, which would hide a question's start.
       location.reload();
     }
   };

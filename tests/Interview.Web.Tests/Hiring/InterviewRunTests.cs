@@ -51,6 +51,18 @@ public sealed class InterviewRunTests(AppWithClock app) : IClassFixture<AppWithC
     }
 
     [Fact]
+    public async Task A_scenario_that_is_only_related_to_the_question_is_not_played()
+    {
+        var interview = await AskLive("concurrency/oversell-one-update");
+
+        var played = await Show(interview, "0 widget play");
+        var scorecard = await interview.Owner.Browser.Page(interview.Url);
+
+        Assert.DoesNotContain("tickets", played, StringComparison.Ordinal);
+        Assert.Null(scorecard.QuerySelector("[data-show='Play the run']"));
+    }
+
+    [Fact]
     public async Task The_setup_of_a_changed_run_has_the_follow_up_but_not_what_happens()
     {
         var interview = await TalkThrough(LeasePause, AnswerWithPause(15));

@@ -61,7 +61,11 @@ public sealed class InviteFormTests(SmallApp app)
         using var set = await owner.Sends(editor, "extra", ("minutes", "15"));
 
         Assert.Contains("0 to 1440", await wrong.Text(), StringComparison.Ordinal);
-        Assert.Contains("45 minutes", (await set.Page()).Read("#deadline-message"), StringComparison.Ordinal);
+        var saved = await set.Page();
+        Assert.Contains("45 minutes", saved.Read("#deadline-message"), StringComparison.Ordinal);
+
+        // A link to a fragment of the current page would only scroll, and leave the message open.
+        Assert.DoesNotContain('#', saved.QuerySelector("#invited .actions a")!.GetAttribute("href")!);
         var offer = await app.CreateClient().Page(link);
         Assert.Contains("45 minutes", offer.Body!.TextContent, StringComparison.Ordinal);
     }

@@ -1,6 +1,7 @@
 using Interview.Questions;
 using Interview.Questions.Checking;
 using Interview.Questions.Kinds.Drills;
+using Interview.Questions.Runs;
 
 namespace Interview.Data.Hiring.Interviewing;
 
@@ -14,11 +15,22 @@ public sealed record InterviewRun(string Start, bool IsAnswer, RunChange? Change
     /// <summary>The scenario with the settings that are played.</summary>
     public string Link => Change?.Link ?? Start;
 
-    /// <summary>Returns null if the question has no scenario.</summary>
+    /// <summary>Returns the link of the scenario that shows a question, or null if none does.</summary>
+    /// <remarks>
+    /// A question that runs a program of its own links to a scenario only as a related example. That's another problem,
+    /// which a wrong option may well solve.
+    /// </remarks>
+    internal static string? FindScenario(Question question)
+    {
+        var isOnlyRelated = question.Run?.Original.Cases.Any(setup => setup is not ScenarioSetup) == true;
+        return question.Scenario is { } link && !isOnlyRelated && ScenarioLink.FindProblems(link).IsEmpty ? link : null;
+    }
+
+    /// <summary>Returns null if no scenario shows the question.</summary>
     /// <param name="response">The candidate's answer in their test, if the interview talks through it.</param>
     internal static InterviewRun? Find(LiveInterviewItem item, Question question, string? response)
     {
-        if (question.Scenario is not { } link || !ScenarioLink.FindProblems(link).IsEmpty)
+        if (FindScenario(question) is not { } link)
         {
             return null;
         }

@@ -38,7 +38,9 @@ public sealed class TestAnswers(GradedAttempts attempts, WrittenAnswers written)
         // One question with a run is asked by changing it, so that an interview has each way of asking.
         var run = picked.Index().Reverse()
             .Where(entry => items[entry.Index].Seed == entry.Item.Question.Seed)
-            .Select(entry => (entry.Index, Change: RunChange.Find(entry.Item.Question, entry.Item.Question.Scenario)))
+            .Select(entry => (
+                entry.Index,
+                Change: RunChange.Find(entry.Item.Question, InterviewRun.FindScenario(entry.Item.Question))))
             .FirstOrDefault(entry => entry.Change is not null);
         if (run.Change is not null)
         {

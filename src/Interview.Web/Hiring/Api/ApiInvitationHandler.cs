@@ -41,11 +41,12 @@ internal sealed class ApiInvitationHandler(
         }
 
         var result = await invitations.Invite(caller.Key, caller.Team, foundAssessment.Id, invitationRequest);
-        if (result.Value is not { } answer)
-        {
-            return ToProblem(result.Outcome);
-        }
+        return result.Value is { } answer ? ToResult(answer, assessment, people, request) : ToProblem(result.Outcome);
+    }
 
+    private Results<Created<InvitedCandidates>, ProblemHttpResult> ToResult(
+        InvitationAnswer answer, Guid assessment, List<NewCandidate> people, HttpRequest request)
+    {
         if (answer.IsOutdated)
         {
             return TypedResults.Problem(

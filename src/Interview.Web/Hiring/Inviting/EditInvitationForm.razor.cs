@@ -29,6 +29,9 @@ public sealed partial class EditInvitationForm
     [SupplyParameterFromForm(FormName = "extra", Name = "added")] private string? Added { get; set; }
     [SupplyParameterFromForm(FormName = "extra", Name = EarlierDeadlineQuestion.FieldName)]
     private string? DeadlineAnswer { get; set; }
+    /// <summary>A sent form is already at the list's URL, where a link with a fragment would only scroll.</summary>
+    private string CloseUrl => ListUrl.Split('#')[0];
+
     [Inject] private Candidates Candidates { get; set; } = null!;
     [Inject] private InvitationEditor Editor { get; set; } = null!;
     [Inject] private NavigationManager Navigation { get; set; } = null!;

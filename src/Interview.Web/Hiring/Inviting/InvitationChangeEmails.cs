@@ -19,17 +19,18 @@ internal static class InvitationChangeEmails
         }
         else
         {
-            paragraphs.Add(
-                $"Your test with {to.Team} {news}: {to.Terms.Title}. {DescribeStart(to, now)} Your link is the same.");
+            paragraphs.Add($"Your test with {to.Team}, “{to.Terms.Title}”, {news}.");
             if (to.Facts.Minutes != before.Minutes)
             {
-                paragraphs.Add($"You now have {to.Facts.Minutes} minutes for it, instead of {before.Minutes}.");
+                paragraphs.Add($"You now have {to.Facts.Minutes} minutes, instead of {before.Minutes}.");
             }
 
             if (to.Facts.Help != before.Help && to.Facts.Help is { } help)
             {
                 paragraphs.Add($"You may now use: {AssessmentHelpText.DescribeAllowedHelp(help)}");
             }
+
+            paragraphs.Add($"{DescribeStart(to, now)} Your link is the same.");
         }
 
         var text = CandidateEmails.JoinParagraphs([.. paragraphs, CandidateEmails.FormatContactLine(to.Terms)]);

@@ -108,7 +108,6 @@ internal static class DraftEndpoints
         DeletedSubjects subjects,
         HttpContext context)
     {
-        var isSignedOut = false;
         var gaps = change.GetValues("answer");
         var text = gaps.Length == 1 ? gaps[0] : JoinGaps(gaps);
         if (text.Length > TypedAnswers.MaxTextLength)
@@ -118,12 +117,13 @@ internal static class DraftEndpoints
 
         if (context.User.GetVisitorId() is not { } user || context.Features.Get<DeferredCookieCheck>() is not { } check)
         {
-            return await Refuse();
+            return await RefuseAnswer(session, subjects, isSignedOut: false);
         }
 
         var draft = new Draft(text, change.Number);
         var reader = CreateReader(text);
         var isTooLong = false;
+        var isSignedOut = false;
         var stored = await pending.Save((user, session, index), text, async receivedAt =>
         {
             if (!await check.IsValid())
@@ -141,21 +141,23 @@ internal static class DraftEndpoints
             return DraftChange.TooLarge;
         }
 
-        return stored is null ? await Refuse() : DraftChange.CreateResponse(text, stored, ToFields);
+        return stored is null
+            ? await RefuseAnswer(session, subjects, isSignedOut)
+            : DraftChange.CreateResponse(text, stored, storedText => ToFields(storedText, gaps.Length));
+    }
 
-        async Task<IResult> Refuse()
+    private static async Task<IResult> RefuseAnswer(Guid session, DeletedSubjects subjects, bool isSignedOut)
+    {
+        if (await subjects.IsSessionDeleted(session))
         {
-            if (await subjects.IsSessionDeleted(session))
-            {
-                return DraftChange.Deleted;
-            }
-
-            return isSignedOut ? Results.Text("", statusCode: StatusCodes.Status401Unauthorized) : Results.NotFound();
+            return DraftChange.Deleted;
         }
 
-        object ToFields(string storedText) =>
-            new { Answer = gaps.Length > 1 ? storedText.Split(ClozeQuestion.Separator) : [storedText] };
+        return isSignedOut ? Results.Text("", statusCode: StatusCodes.Status401Unauthorized) : Results.NotFound();
     }
+
+    private static object ToFields(string text, int gapCount) =>
+        new { Answer = gapCount > 1 ? text.Split(ClozeQuestion.Separator) : [text] };
 
     private static string JoinGaps(string[] gaps) =>
         string.Join(ClozeQuestion.Separator, gaps.Select(gap => gap.Replace(ClozeQuestion.Separator, ' ')));
