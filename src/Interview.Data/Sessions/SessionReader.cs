@@ -70,6 +70,11 @@ internal sealed class SessionReader(
         var rows = latestFirst.Where(row => row.Quiz != PracticeSessions.Slug || latestPractice.Contains(row))
             .OrderBy(row => row.Deadline ?? DateTimeOffset.MaxValue)
             .ToList();
+        if (rows.Count == 0)
+        {
+            return [];
+        }
+
         var ids = rows.ConvertAll(row => row.Id);
         var items = await db.SessionItems.Where(item => ids.Contains(item.SessionId)).OrderBy(item => item.Index)
             .ToListAsync(cancel);

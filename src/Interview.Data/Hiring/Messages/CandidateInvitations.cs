@@ -37,10 +37,8 @@ internal static class CandidateInvitations
     }
 
     /// <summary>Queries those who haven't started, weren't declined at any stage, and didn't ask to leave.</summary>
-    public static IQueryable<CandidateRow> QueryWaiting(InterviewDb db, IQueryable<CandidateRow> invited) => invited
-        .Where(row => row.SessionId == null && row.KeyHash != null && row.Name != null && row.DeletionAskedAt == null)
-        .Where(row => row.Decision != Decision.Decline && !db.LiveInterviews.Any(interview =>
-            interview.CandidateId == row.Id && interview.Decision == Decision.Decline && interview.CanceledAt == null));
+    public static IQueryable<CandidateRow> QueryWaiting(InterviewDb db, IQueryable<CandidateRow> invited) =>
+        QueryInvitable(db, invited).Where(row => row.DeletionAskedAt == null);
 
     /// <summary>Loads an invitation, or returns null if it's too late to invite the candidate.</summary>
     public static async Task<InvitationEmail?> LoadEmail(
@@ -58,7 +56,7 @@ internal static class CandidateInvitations
         var to = await Addressee.Load(db, test, row, key, CancellationToken.None);
 
         // Someone who has started got their link another way. They may still need it on another device.
-        if (row.SessionId is null && (to.Facts.Deadline <= now || !await QueryWaiting(db, query).AnyAsync()))
+        if (row.SessionId is null && (to.Facts.Deadline <= now || !await QueryInvitable(db, query).AnyAsync()))
         {
             return null;
         }
@@ -66,6 +64,12 @@ internal static class CandidateInvitations
         var set = await TeamQueries.LoadSet(db, test, CancellationToken.None);
         return new InvitationEmail(to, set.ListKinds());
     }
+
+    /// <summary>A deletion request doesn't count, because a stranger may have signed up with the address.</summary>
+    private static IQueryable<CandidateRow> QueryInvitable(InterviewDb db, IQueryable<CandidateRow> invited) => invited
+        .Where(row => row.SessionId == null && row.KeyHash != null && row.Name != null)
+        .Where(row => row.Decision != Decision.Decline && !db.LiveInterviews.Any(interview =>
+            interview.CandidateId == row.Id && interview.Decision == Decision.Decline && interview.CanceledAt == null));
 }
 
 /// <summary>The email with a candidate's link.</summary>

@@ -191,7 +191,7 @@ public abstract class TestInterviewTests(Database database)
         var screen = await Get<CandidateScreens>().FindForMember(_team.Owner, _team.Id, interview, Cancel);
         var key = (await Get<Scorecards>().List(_team.Owner, _team.Id, new(interview), Cancel))![0].Key!;
         Assert.True(screen!.ShowsWidget);
-        Assert.Equal(change.Link, (await Get<CandidateScreens>().Find(key, Cancel))!.Run!.Link);
+        Assert.Equal(change.Link, (await Get<CandidateScreens>().FindWithRun(key, Cancel))!.Run!.Link);
     }
 
     [Fact]

@@ -150,6 +150,8 @@ public abstract partial class CandidateMessageTests
     [Fact]
     public async Task A_deadline_that_a_reminder_gave_is_corrected_when_the_earlier_one_is_restored()
     {
+        // This lets the invitations of other tests expire, so that the only reminder is Ann's.
+        database.Clock.Advance(TimeSpan.FromDays(60));
         var (team, assessment, _) = await Invited("ann");
         var original = First(team).Terms.ClosesAt;
         database.Clock.Advance(TimeSpan.FromDays(5.5));
