@@ -115,8 +115,8 @@ public sealed class TryPageTests(App app)
         using var answer = await _browser.PostAsync(
             new Uri("/try/history", UriKind.Relative), form, TestContext.Current.CancellationToken);
 
-        Assert.Equal(
-            "Zoë read 1, and nothing ever wrote 1.", (await answer.Page()).QuerySelector("p > strong")!.TextContent);
+        var finding = (await answer.Page()).QuerySelector("p:not(.aside) > strong")!;
+        Assert.Equal("Zoë read 1, and nothing ever wrote 1.", finding.TextContent);
     }
 
     [Fact]

@@ -24,7 +24,7 @@ internal static class MergedFields
         new("answer", DescribeKey, CopyKey),
 
         // Only an open question has a model answer, so editing it conflicts with a change of the kind.
-        new("model answer", form => $"{form.Kind} {form.ModelAnswer}", (from, to) => to.ModelAnswer = from.ModelAnswer),
+        new("model answer", DescribeModelAnswer, (from, to) => to.ModelAnswer = from.ModelAnswer),
     ];
 
     /// <summary>The notes don't affect the score. The other parts depend on each other, so they're one.</summary>
@@ -34,6 +34,9 @@ internal static class MergedFields
         .. QuestionNotes.Names.Select(name => new QuestionField<QuestionNotes>(
             name, text => text.Notes[name], (from, to) => to.Notes[name] = from.Notes[name])),
     ];
+
+    private static string DescribeModelAnswer(QuestionForm form) =>
+        form.Kind == QuestionForm.Open ? $"{form.Kind} {form.ModelAnswer}" : "";
 
     /// <summary>Describes the answer without the model answer, which is a field of its own.</summary>
     private static string DescribeKey(QuestionForm form)
