@@ -128,10 +128,11 @@ public sealed class CompanyRenewalTests(CompanyRenewalTests.CompanyApp app)
     [Fact]
     public async Task A_typed_answer_that_is_sent_too_late_is_told_to_sign_in()
     {
+        var session = (await _browser.StartQuiz()).Split('/')[^1];
         Pass(37);
         var draft = new { fields = new { answer = (string[])["12"] }, number = 0 };
 
-        using var response = await _browser.PutAsJsonAsync($"/drafts/answers/{Guid.NewGuid()}/0", draft, Cancel);
+        using var response = await _browser.PutAsJsonAsync($"/drafts/answers/{session}/0", draft, Cancel);
 
         Assert.Equal(HttpStatusCode.Unauthorized, response.StatusCode);
     }

@@ -20,11 +20,12 @@ internal static class MergedFields
         new("order", form => $"{form.KeepsOrder}", (from, to) => to.KeepsOrder = from.KeepsOrder),
         new("other", form => string.Concat(form.OtherSections), (from, to) => to.OtherSections = from.OtherSections),
 
+        // Only an open question has a model answer, so editing it conflicts with a change of the kind. It
+        // comes before the answer, because merging that can change the kind.
+        new("model answer", DescribeModelAnswer, (from, to) => to.ModelAnswer = from.ModelAnswer),
+
         // One person's key with another's options would be an answer that no one has seen.
         new("answer", DescribeKey, CopyKey),
-
-        // Only an open question has a model answer, so editing it conflicts with a change of the kind.
-        new("model answer", DescribeModelAnswer, (from, to) => to.ModelAnswer = from.ModelAnswer),
     ];
 
     /// <summary>The notes don't affect the score. The other parts depend on each other, so they're one.</summary>
