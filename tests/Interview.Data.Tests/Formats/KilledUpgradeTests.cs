@@ -26,7 +26,10 @@ public abstract class KilledUpgradeTests
         await using var database = await Copy(new(format), Bank.Value);
         await Use(database, Migrate);
 
-        foreach (var (index, _) in UpgradeRunner.Steps.Index())
+        // A database of format 9 or later has already been through the steps of its own release.
+        var applied = await CountAppliedSteps(database);
+        Assert.InRange(applied, 0, UpgradeRunner.Steps.Count - 1);
+        foreach (var (index, _) in UpgradeRunner.Steps.Index().Skip(applied))
         {
             // Each start gets one write further into the step than the one before.
             var starts = 0;
