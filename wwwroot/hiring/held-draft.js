@@ -1,11 +1,11 @@
 // @ts-check
-// drafts.js holds back what was typed over an earlier state of a set. <held-draft> shows that beside the current
-// values, and keeps it until the member has chosen.
+// drafts.js holds back what was typed over an earlier state of a set. <held-draft> puts a value back if nobody
+// has changed its field since. It shows any other beside the current value, and keeps it until the member has chosen.
 
 /** @typedef {HTMLInputElement | HTMLTextAreaElement} Field */
-/** @typedef {{ key: string, name: string, typed: string, field: Field | null }} HeldValue */
+/** @typedef {{ key: string, name: string, typed: string, original?: string, field: Field | null }} HeldValue */
 
-/** @param {string} key @returns {{ fields: Record<string, string[]> }} */
+/** @param {string} key @returns {{ fields: Record<string, string[]>, originals?: Record<string, string> }} */
 function readDraft(key) {
   return JSON.parse(localStorage.getItem(key) ?? '{ "fields": {} }');
 }
@@ -18,6 +18,23 @@ function forget({ key, name }) {
     localStorage.removeItem(key);
   } else {
     localStorage.setItem(key, JSON.stringify(draft));
+  }
+}
+
+/**
+ * Sections and draws are named by their position, so the same name may now belong to another one.
+ * @param {HeldValue} held
+ */
+function isUntouched({ name, original, field }) {
+  return field !== null && field.value === original && !/^section-|^\w+-draw-\d+-\d+$/.test(name);
+}
+
+/** @param {HeldValue} held */
+function putBack({ typed, field }) {
+  if (field) {
+    field.value = typed;
+    field.dispatchEvent(new Event("input", { bubbles: true }));
+    field.dispatchEvent(new Event("change", { bubbles: true }));
   }
 }
 
@@ -60,18 +77,27 @@ class HeldDraft extends HTMLElement {
       .filter((key) => key.startsWith(`draft ${this.dataset.address}`) && key.endsWith(" held"))
       .flatMap((key) => Object.entries(readDraft(key).fields).map(([name, [typed]]) => {
         const field = /** @type {Field | null} */ (editor.querySelector(`[name="${CSS.escape(name)}"]`));
-        return { key, name, typed, field };
+        return { key, name, typed, original: readDraft(key).originals?.[name], field };
       }));
   }
 
   #show() {
     // A save can arrive although its confirmation doesn't.
     this.#list().filter(({ typed, field }) => typed === field?.value).forEach(forget);
-    const held = this.#list();
+
+    // The draft that was just held back isn't listening to its fields yet.
+    setTimeout(() => this.#putBackUntouched());
+    const held = this.#list().filter((value) => !isUntouched(value));
     const lines = ["Not saved: this set has changed since you typed this.", ...held.map(describe)];
     this.querySelector("[data-lines]")?.replaceChildren(
       ...lines.map((textContent) => Object.assign(document.createElement("div"), { textContent })));
     this.hidden = held.length === 0;
+  }
+
+  #putBackUntouched() {
+    const untouched = this.#list().filter(isUntouched);
+    untouched.forEach(forget);
+    untouched.forEach(putBack);
   }
 
   /** @param {Event} event */
@@ -92,12 +118,8 @@ class HeldDraft extends HTMLElement {
     const held = this.#list();
     held.forEach(forget);
     this.hidden = true;
-    for (const { typed, field } of held) {
-      if (field && button.hasAttribute("data-keep")) {
-        field.value = typed;
-        field.dispatchEvent(new Event("input", { bubbles: true }));
-        field.dispatchEvent(new Event("change", { bubbles: true }));
-      }
+    if (button.hasAttribute("data-keep")) {
+      held.forEach(putBack);
     }
 
     // The buttons are gone, and would take the focus with them.

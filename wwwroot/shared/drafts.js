@@ -28,6 +28,7 @@ sessionStorage.removeItem(savedKey);
 class Draft extends EventTarget {
   static all = new Map();
   fields = null; // null while they are as the page came
+  originals = {}; // in a live editor, the value that each of those fields had before it was typed in
   number = 0;
   state = "clean"; // or saving, slow, saved, conflict, large, refused, signedOut, deleted
   other = null; // in a conflict, what the server has
@@ -49,6 +50,7 @@ class Draft extends EventTarget {
     if (kept) {
       Object.assign(this, { fields: kept.fields, number: kept.number, owner: kept.owner, state: "saving" });
       this.basis = kept.basis;
+      this.originals = kept.originals ?? {};
       this.#own = kept.own;
     }
   }
@@ -92,8 +94,10 @@ class Draft extends EventTarget {
   // Sets its fields aside until the person chooses, so that what they type next can still be saved.
   hold() {
     const key = `${prefix}${this.address} held`;
-    const fields = { ...JSON.parse(this.storage.getItem(key))?.fields, ...this.fields };
-    this.storage.setItem(key, JSON.stringify({ fields, isLive: true, at: Date.now() }));
+    const held = JSON.parse(this.storage.getItem(key));
+    const fields = { ...held?.fields, ...this.fields };
+    const originals = { ...held?.originals, ...this.originals };
+    this.storage.setItem(key, JSON.stringify({ fields, originals, isLive: true, at: Date.now() }));
     this.forget();
     Object.assign(this, { fields: null, state: "clean" });
     document.dispatchEvent(new Event("draftheld"));
@@ -196,9 +200,9 @@ class Draft extends EventTarget {
       return;
     }
 
-    const { fields, number, owner, isLive, basis } = this;
+    const { fields, originals, number, owner, isLive, basis } = this;
     try {
-      const kept = { fields, number, owner, isLive, basis, own: this.#own, at: Date.now() };
+      const kept = { fields, originals, number, owner, isLive, basis, own: this.#own, at: Date.now() };
       this.storage.setItem(prefix + this.address, JSON.stringify(kept));
     } catch {
       // No room: the server gets it in a moment.
@@ -229,6 +233,7 @@ class SavedDraft extends HTMLElement {
   #left = new AbortController();
   #isFilling = false;
   #heard = () => {};
+  #valuesAtFocus = new WeakMap();
   #pendingSave = document.createElement("pending-save");
 
   get form() { return this.closest("form, [data-draft]"); }
@@ -265,6 +270,7 @@ class SavedDraft extends HTMLElement {
       draft.save(); // It comes before the input event, so this sends the last version that fit.
       this.#show();
     }, { signal });
+    form.addEventListener("focusin", ({ target }) => this.#valuesAtFocus.set(target, target.value), { signal });
     form.addEventListener("focusout", () => draft.save(), { signal });
     form.addEventListener("submit", () => {
       draft.sent = this.#keeper === "Tab" ? digest(read(this.inputs)) : null;
@@ -356,6 +362,10 @@ class SavedDraft extends HTMLElement {
 
     const earlier = draft.isLive && draft.isUnsaved ? draft.fields : {};
     draft.basis = this.getAttribute("basis") ?? undefined;
+    if (draft.basis && !(target.name in earlier)) {
+      draft.originals = { ...draft.isUnsaved && draft.originals, [target.name]: this.#valuesAtFocus.get(target) };
+    }
+
     draft.change({ ...earlier, ...read(draft.isLive ? [target] : inputs) });
   }
 

@@ -59,6 +59,13 @@ public sealed class InterviewWidgetFactory(QuestionBank bank, Question question)
         var witness = RaceSelection.FindWitness(run, fact?.Replace('-', '_'), question.Run?.Answer);
         var widget = new WidgetDefinition(scenario, FindStory(scenario));
         var frame = WidgetFrame.CreateReadOnly(widget, settings, run, Wording, witness);
+        if (FindOwnHeadline(link) is { } headline)
+        {
+            // The scenario's promise can hold while the thing that the question asks about is lost.
+            var outcome = frame.Outcome == DesignOutcome.Holds ? DesignOutcome.Normal : frame.Outcome;
+            frame = frame.WithHeadline(headline) with { Outcome = outcome };
+        }
+
         return new WidgetModel(frame with { Formula = [] }, pageUrl: "");
     }
 
@@ -73,6 +80,24 @@ public sealed class InterviewWidgetFactory(QuestionBank bank, Question question)
             Hint = "",
         };
         return new WidgetModel(frame, pageUrl: "");
+    }
+
+    /// <summary>Returns what the question's author says about exactly this run, if anything.</summary>
+    private string? FindOwnHeadline(string link)
+    {
+        if (question.Run?.Original.Cases is not [ScenarioSetup { Selection: "" } setup] || setup.Link != link)
+        {
+            return null;
+        }
+
+        try
+        {
+            return setup.Run()[0].FormatHeadline(Names.ReplaceValue);
+        }
+        catch (FormatException)
+        {
+            return null; // A team's headline can have a formula without a value.
+        }
     }
 
     /// <summary>A choice's scenario has the correct option's settings, so its picture has to fit them all.</summary>

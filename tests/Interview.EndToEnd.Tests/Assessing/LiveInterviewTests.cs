@@ -62,6 +62,26 @@ public sealed class LiveInterviewTests(Chromium chromium, AppProcess app)
     }
 
     [Fact]
+    public async Task The_candidates_next_question_starts_at_its_top()
+    {
+        await StartInterview("replication/quorum-two-down", "replication/two-leaders-one-field");
+        var candidate = (await CreateVisitor()).Page;
+        await candidate.SetViewportSizeAsync(390, 200);
+        await candidate.GotoAsync(await Page.Locator("#screen-link").InputValueAsync());
+        await Press("Start");
+        await Press("Show the candidate");
+        var first = await candidate.Locator(".prompt").InnerTextAsync();
+        await candidate.EvaluateAsync("scrollTo({ top: document.body.scrollHeight, behavior: 'instant' })");
+        Assert.True(await candidate.EvaluateAsync<bool>("scrollY > 0"));
+
+        await Press("Next");
+
+        await Expect(candidate.Locator(".prompt")).Not.ToHaveTextAsync(first, new() { UseInnerText = true });
+        await candidate.WaitForLoadStateAsync();
+        Assert.Equal(0, await candidate.EvaluateAsync<int>("scrollY"));
+    }
+
+    [Fact]
     public async Task A_button_that_showed_something_says_that_it_hides_it()
     {
         await StartInterview();

@@ -81,6 +81,22 @@ public sealed class UnsavedEditTests(Chromium chromium, AppProcess app) : Browse
     }
 
     [Fact]
+    public async Task What_a_closed_tab_typed_in_the_set_is_saved_if_a_colleague_changed_only_another_field()
+    {
+        var set = await SetPage.Create(Page, App);
+        await FillOfflineAndClose(set, $"Points for {SetPage.First}", "3");
+        var other = await OpenInAnotherBrowser(set);
+        await other.Field("Time limit in minutes").FillAsync("7");
+        await Expect(other.Page.Locator("saved-draft[data-state=saved]")).ToBeAttachedAsync();
+
+        await SetPage.Open(Page, set.Url);
+
+        await Expect(Page.Locator(".set-total")).ToContainTextAsync("4 points");
+        await Expect(set.Saved).ToBeVisibleAsync();
+        await Expect(set.Field("Time limit in minutes")).ToHaveValueAsync("7");
+    }
+
+    [Fact]
     public async Task An_option_that_a_closed_tab_typed_comes_back_with_the_other_options_that_it_showed()
     {
         var set = await SetPage.Create(Page, App);

@@ -63,6 +63,18 @@ public sealed class InterviewRunTests(AppWithClock app) : IClassFixture<AppWithC
     }
 
     [Fact]
+    public async Task The_interviewer_gets_the_questions_own_verdict_of_its_run()
+    {
+        var interview = await AskLive("consensus/old-term-entry");
+
+        var result = (await interview.Owner.Browser.Page(interview.Url)).QuerySelector("[data-shown='0 widget play']")!;
+
+        var frame = JsonElement.Parse(result.QuerySelector("scenario-widget")!.GetAttribute("data-frame")!);
+        Assert.Contains("S5 still overwrites it", frame.GetProperty("sentence").GetRawText(), StringComparison.Ordinal);
+        Assert.NotEqual("holds", frame.GetProperty("outcome").GetString(), StringComparer.Ordinal);
+    }
+
+    [Fact]
     public async Task The_setup_of_a_changed_run_has_the_follow_up_but_not_what_happens()
     {
         var interview = await TalkThrough(LeasePause, AnswerWithPause(15));

@@ -80,7 +80,8 @@ internal sealed class CompanyRenewal(
     /// <summary>Signs out a user whom the provider didn't confirm, and returns the next URL.</summary>
     public async Task<string> End(AuthenticationProperties request)
     {
-        var (account, signIn) = (GetId(request, AccountKey), GetId(request, SignInKey));
+        var account = GetId(request, AccountKey);
+        var signIn = GetId(request, SignInKey);
         await signIns.End(account, signIn);
         validator.Invalidate(account);
         log.SignInNotRenewed(account, signIn);

@@ -23,7 +23,8 @@ internal static class InterviewRunText
         var (scenario, settings) = ScenarioLink.Read(change.Link);
         var words = bank.WordsOf(scenario);
         var setting = scenario.Parameters.First(parameter => parameter.Name == change.Setting);
-        var (from, to) = (words.ValueOf(setting, change.From), words.ValueOf(setting, settings.Text(setting.Name)));
+        var from = words.ValueOf(setting, change.From);
+        var to = words.ValueOf(setting, settings.Text(setting.Name));
         return $"{start} Suppose we change “{words.GetName(setting)}” from {from} to {to}. {change.Question}".Trim();
     }
 

@@ -42,15 +42,16 @@ public sealed class QuestionPaneTests(SmallApp app)
         Assert.Contains("- [ ] A mutex\n- [x] A lease\n- [ ] A latch", await LoadText(set), StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task Each_of_two_removed_options_has_its_own_Undo()
+    [Theory]
+    [InlineData("A flag", "A latch"), InlineData("A latch", "A flag")]
+    public async Task Each_of_two_removed_options_has_its_own_Undo(string first, string second)
     {
         await using var set = await Workspace.Open(app, $"{Own}\n- [ ] A latch\n- [ ] A flag");
         await set.Press("Remove option 3");
         await set.Press("Remove option 3");
 
-        await set.Undo("A flag");
-        await set.Undo("A latch");
+        await set.Undo(first);
+        await set.Undo(second);
 
         await set.Expect(".save-status", "Saved");
         Assert.Contains("- [x] A lease\n- [ ] A latch\n- [ ] A flag", await LoadText(set), StringComparison.Ordinal);

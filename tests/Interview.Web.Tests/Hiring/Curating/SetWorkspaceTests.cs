@@ -93,8 +93,10 @@ public sealed class SetWorkspaceTests(SmallApp app)
         Assert.Equal(new FixedPart(Overlap) { Points = 2.5 }, (await set.LoadSet()).Sections[0].Parts[0]);
     }
 
-    [Fact]
-    public async Task Each_of_two_removed_rows_has_its_own_Undo()
+    [Theory]
+    [InlineData("What W+R>N guarantees", "Which lock")]
+    [InlineData("Which lock", "What W+R>N guarantees")]
+    public async Task Each_of_two_removed_rows_has_its_own_Undo(string first, string second)
     {
         await using var set = await Workspace.Open(app, Own, Overlap, "replication/claim");
         var before = (await set.LoadSet()).Sections[0].Parts;
@@ -104,9 +106,9 @@ public sealed class SetWorkspaceTests(SmallApp app)
             await set.Press("Remove from the set");
         }
 
-        await set.Undo("What W+R>N guarantees");
+        await set.Undo(first);
         await set.Expect(".set-total", "2 questions");
-        await set.Undo("Which lock");
+        await set.Undo(second);
 
         await set.Expect(".set-total", "3 questions");
         await set.Expect(".save-status", "Saved");

@@ -14,6 +14,7 @@ internal sealed class SetCommands(
     SetWorkspaceState state, QuestionWriter writer, IDialogService dialogs, ISnackbar snackbar)
 {
     private readonly AddDraft _adding = new();
+    private readonly Dictionary<int, RemovedPlaces> _removedBySection = [];
     private bool _isCopying;
 
     public Task Add(AddDialogTab tab, string action = "Add to")
@@ -135,7 +136,19 @@ internal sealed class SetCommands(
     {
         state.Selection.IsOpen = false;
         state.Selection.NeedsFocus = true;
-        return ChangeWithUndo(state.Set.Replace(row), $"Removed {SnackbarExtensions.Quote(row.Title)}.");
+        _removedBySection.TryAdd(row.Section, new RemovedPlaces());
+        var places = _removedBySection[row.Section];
+        var place = places.Add(row.Index);
+        var message = $"Removed {SnackbarExtensions.Quote(row.Title)}.";
+        return ChangeWithUndo(state.Set.Replace(row), message, arrangeUndone: MoveBack);
+
+        // The merge can't tell which of two removed neighbors came first.
+        SetDefinition MoveBack(SetDefinition set)
+        {
+            var target = places.Restore(place);
+            var index = set.Sections.ElementAtOrDefault(row.Section)?.Parts.IndexOf(row.Part) ?? -1;
+            return index < 0 ? set : set.Move(row with { Index = index }, row.Section, target);
+        }
     }
 
     /// <summary>Opens a question, and puts back what was removed from it.</summary>
@@ -151,7 +164,12 @@ internal sealed class SetCommands(
 
     /// <summary>Applies an edit. Undoing it keeps what anyone has changed since.</summary>
     /// <param name="import">The import that came with the edit, which is undone with it.</param>
-    public async Task ChangeWithUndo(SetDefinition set, string message, AddedImport? import = null)
+    /// <param name="arrangeUndone">Corrects the order of the rows after the edit is undone.</param>
+    public async Task ChangeWithUndo(
+        SetDefinition set,
+        string message,
+        AddedImport? import = null,
+        Func<SetDefinition, SetDefinition>? arrangeUndone = null)
     {
         var before = state.Editing.Draft;
         var after = before with { Definition = set };
@@ -170,7 +188,8 @@ internal sealed class SetCommands(
                 return;
             }
 
-            await state.Change(merge.Draft);
+            var undone = merge.Draft.Definition;
+            await state.Change(merge.Draft with { Definition = arrangeUndone?.Invoke(undone) ?? undone });
             if (import is not null)
             {
                 await UndoImport(import.Undo);

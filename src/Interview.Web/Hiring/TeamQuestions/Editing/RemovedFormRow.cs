@@ -4,15 +4,17 @@ namespace Interview.Web.Hiring.TeamQuestions.Editing;
 public sealed class RemovedFormRow
 {
     private readonly QuestionFormRow _row;
-    private readonly int _index;
+    private readonly RemovedPlaces _places;
+    private readonly int _place;
     private readonly bool _isOption;
 
     /// <summary>Notes a row of the form before it's removed.</summary>
-    internal RemovedFormRow(QuestionForm form, QuestionFormRow row)
+    internal RemovedFormRow(QuestionForm form, QuestionFormRow row, RemovedPlaces places)
     {
         _row = row;
         _isOption = form.Options.Contains(row);
-        _index = (_isOption ? form.Options : form.Rubric).IndexOf(row);
+        _places = places;
+        _place = places.Add((_isOption ? form.Options : form.Rubric).IndexOf(row));
     }
 
     /// <summary>Puts the row back into the question's current form. Returns why that's impossible, or null.</summary>
@@ -38,7 +40,7 @@ public sealed class RemovedFormRow
         _row.IsCorrect &= form.Kind != QuestionForm.SingleChoice || !rows.Any(other => other.IsCorrect);
         rows = rows.Remove(spare);
         var end = rows.ToList().FindLastIndex(other => other.HasContent) + 1;
-        rows = rows.Insert(Math.Min(_index, end), _row);
+        rows = rows.Insert(Math.Min(_places.Restore(_place), end), _row);
         if (_isOption)
         {
             form.Options = rows;

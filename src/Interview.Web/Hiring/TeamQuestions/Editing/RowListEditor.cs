@@ -9,6 +9,7 @@ namespace Interview.Web.Hiring.TeamQuestions.Editing;
 public abstract class RowListEditor : DeferredComponent, IDisposable
 {
     private readonly List<Snackbar> _ownNotices = [];
+    private readonly RemovedPlaces _removed = new();
 
     [Parameter, EditorRequired] public required QuestionForm Form { get; set; }
 
@@ -54,7 +55,7 @@ public abstract class RowListEditor : DeferredComponent, IDisposable
 
     private void OfferUndo(QuestionFormRow row)
     {
-        var removed = new RemovedFormRow(Form, row);
+        var removed = new RemovedFormRow(Form, row, _removed);
         var undo = UndoRemoval ?? PutBack;
         var message = $"Removed {SnackbarExtensions.Quote(row.HasText ? row.Text : row.Note)}.";
         var notice = Snackbar.OfferUndo(message, () => InvokeAsync(() => undo(removed)));
