@@ -31,6 +31,15 @@ internal static class TeamSetup
         return (team.Email, team.Address, $"{team.Address}/sets/{team.Set}");
     }
 
+    /// <summary>Stores a team with one invitation, and returns its owner and the URL that gives more time.</summary>
+    public static async Task<(string Email, string EditUrl)> CreateTeamWithInvitation(this AppProcess app)
+    {
+        await using var services = CreateServices(app);
+        var team = await HiringTeam.Create(services, Terms, PublicQuestion);
+        var link = await team.Invite();
+        return (team.Email, $"{team.Address}/assessments/{team.Assessment}?edit={link.Candidate}#invited");
+    }
+
     /// <summary>Stores a team whose set has three sections: its own questions, a public one, and a draw.</summary>
     public static async Task<(string Email, string SetUrl)> CreateTeamWithOwnQuestions(
         this AppProcess app, params string[] prompts)

@@ -91,7 +91,7 @@ public sealed class UnsavedEditTests(Chromium chromium, AppProcess app) : Browse
 
         await SetPage.Open(Page, set.Url);
 
-        await Expect(Page.Locator(".set-total")).ToContainTextAsync("4 points");
+        await Expect(Page.Locator(".set-total")).ToContainTextAsync("6 points");
         await Expect(set.Saved).ToBeVisibleAsync();
         await Expect(set.Field("Time limit in minutes")).ToHaveValueAsync("7");
     }
@@ -140,7 +140,7 @@ public sealed class UnsavedEditTests(Chromium chromium, AppProcess app) : Browse
 
         await Page.ReloadAsync();
 
-        await Expect(Page.Locator(".set-total")).ToContainTextAsync("4 points");
+        await Expect(Page.Locator(".set-total")).ToContainTextAsync("6 points");
         await Expect(set.Saved).ToBeVisibleAsync();
     }
 

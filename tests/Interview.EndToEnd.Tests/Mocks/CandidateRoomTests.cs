@@ -7,6 +7,22 @@ namespace Interview.EndToEnd.Tests.Mocks;
 public sealed class CandidateRoomTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
 {
     [Fact]
+    public async Task A_room_loads_again_when_its_sign_in_has_to_be_renewed()
+    {
+        var room = new RoomPage(Page);
+        using var partner = await room.MeetInterviewer();
+        await room.IsReady();
+        Visitor.ExpectStatus(401);
+        await Page.RouteAsync(
+            url => url.Contains("?after=", StringComparison.Ordinal),
+            route => route.FulfillAsync(new() { Status = 401 }));
+
+        await partner.Act("stage", ("stage", "1"));
+
+        await Expect(room.Stage).ToHaveTextAsync("Estimate");
+    }
+
+    [Fact]
     public async Task The_sizing_sheet_shows_the_result_of_each_line_as_it_is_typed()
     {
         var room = new RoomPage(Page);
