@@ -1,6 +1,6 @@
+using System.IO.Compression;
 using System.Text;
 using Microsoft.Data.Sqlite;
-using ZstdSharp;
 
 namespace Interview.Exchange.Tests;
 
@@ -100,8 +100,13 @@ public sealed class NewerAnkiTests : IDisposable
 
     private static byte[] Packed(byte[] bytes)
     {
-        using var compressor = new Compressor();
-        return compressor.Wrap(bytes).ToArray();
+        using var packed = new MemoryStream();
+        using (var stream = new ZstandardStream(packed, CompressionMode.Compress))
+        {
+            stream.Write(bytes);
+        }
+
+        return packed.ToArray();
     }
 
     private byte[] Collection()

@@ -1,5 +1,4 @@
 using System.IO.Compression;
-using ZstdSharp;
 
 namespace Interview.Exchange.Limits;
 
@@ -68,11 +67,11 @@ public static class LimitedReader
     {
         try
         {
-            using var stream = new DecompressionStream(new MemoryStream(packed));
+            using var stream = new ZstandardStream(new MemoryStream(packed), CompressionMode.Decompress);
             return ReadAll(new CappedStream(stream, maxBytes ?? MaxBytes,
                 "Part of this file is too large once it's unpacked."));
         }
-        catch (Exception e) when (e is ZstdException or IOException)
+        catch (Exception e) when (e is InvalidDataException or IOException)
         {
             throw new UnreadableException("A part of this file is damaged: it cannot be unpacked.");
         }
