@@ -58,7 +58,7 @@ public sealed class WaitingTests(Chromium chromium, AppProcess app) : BrowserTes
     }
 
     [Fact]
-    public async Task A_form_names_a_stopped_app_and_can_be_sent_again_once_it_is_back()
+    public async Task A_form_names_a_stopped_app_and_is_sent_again_once_it_is_back()
     {
         using var line = new CutLine(App.Address);
         var card = await OpenQuestion(line.Address);
@@ -69,8 +69,6 @@ public sealed class WaitingTests(Chromium chromium, AppProcess app) : BrowserTes
         await card.Primary.ClickAsync();
         await Expect(Page.NoticeLines()).ToContainTextAsync("Interview isn't running");
         line.Restore();
-        await Expect(Page.NoticeLines()).ToHaveTextAsync(["No response from the server. Try again."]);
-        await card.Primary.ClickAsync();
 
         await Expect(card.Verdict).ToBeVisibleAsync();
         await Expect(Page.Notice()).ToBeHiddenAsync();
@@ -98,7 +96,39 @@ public sealed class WaitingTests(Chromium chromium, AppProcess app) : BrowserTes
     }
 
     [Fact]
-    public async Task After_a_moment_offline_a_solo_mock_counts_time_again_and_still_has_its_notice()
+    public async Task An_answer_whose_response_is_lost_stays_on_the_screen_and_counts_once()
+    {
+        const string Question = "consensus/old-term-entry";
+        await Solo.Start(); // A new visitor has no cookie until a response arrives.
+        var card = await OpenQuestion(App.Address, $"/questions/{Question}");
+        await Page.WaitForFunctionAsync("() => customElements.get('pending-save')");
+        await LoseResponses(2);
+
+        await card.Primary.ClickAsync();
+
+        await Expect(Page.NotSavedYet()).ToBeVisibleAsync();
+        await Expect(card.Verdict).ToBeVisibleAsync();
+        await Expect(Page.Notice()).ToBeHiddenAsync();
+        Assert.Single(App.Database.Scores(Question));
+    }
+
+    [Fact]
+    [Trait("Category", "CI")]
+    public async Task A_step_of_a_mock_whose_response_is_lost_goes_on_without_a_complaint()
+    {
+        await Solo.Start();
+        await Page.WaitForFunctionAsync("() => customElements.get('pending-save')");
+        await LoseResponses(1);
+
+        await Solo.Button("I'm done asking").ClickAsync();
+
+        await Expect(Page.NotSavedYet()).ToBeVisibleAsync();
+        await Expect(Solo.Button("Next")).ToBeVisibleAsync();
+        await Expect(Page.Locator(".question-notice[data-warning]")).ToHaveCountAsync(0);
+    }
+
+    [Fact]
+    public async Task Typing_while_offline_withdraws_a_press_and_a_solo_mock_counts_time_again()
     {
         await Solo.Start();
         await Page.WaitForLoadStateAsync(LoadState.NetworkIdle);
@@ -107,9 +137,8 @@ public sealed class WaitingTests(Chromium chromium, AppProcess app) : BrowserTes
         await Solo.Button("I'm done asking").ClickAsync();
         await Expect(Page.Notice()).ToBeVisibleAsync();
 
-        await Visitor.Context.SetOfflineAsync(false);
-        await Expect(Page.NoticeLines()).ToHaveTextAsync(["No response from the server. Try again."]);
         await Page.Locator("main :is(textarea, [type=text])").Visible().First.FillAsync("How many?");
+        await Visitor.Context.SetOfflineAsync(false);
 
         await Expect(Page.Notice()).ToBeHiddenAsync();
         var time = Page.Locator("answer-clock time");
@@ -141,9 +170,9 @@ public sealed class WaitingTests(Chromium chromium, AppProcess app) : BrowserTes
         await Expect(Solo.Button("I'm done asking")).ToBeVisibleAsync();
     }
 
-    private async Task<QuizPage> OpenQuestion(Uri site)
+    private async Task<QuizPage> OpenQuestion(Uri site, string url = QuestionUrl)
     {
-        await Page.GotoAsync(new Uri(site, QuestionUrl).ToString());
+        await Page.GotoAsync(new Uri(site, url).ToString());
         await Page.UntilReady();
         var card = new QuizPage(Page);
         await card.Inputs.First.CheckAsync(new() { Force = true });
@@ -164,5 +193,22 @@ public sealed class WaitingTests(Chromium chromium, AppProcess app) : BrowserTes
             await route.ContinueAsync();
         });
         return held;
+    }
+
+    /// <summary>Lets the app handle some posts, but answers them as a proxy does when the app has just died.</summary>
+    private async Task LoseResponses(int count)
+    {
+        Visitor.ExpectStatus(503);
+        await Page.RouteAsync("**/*", async route =>
+        {
+            if (route.Request.Method != "POST" || count-- <= 0)
+            {
+                await route.ContinueAsync();
+                return;
+            }
+
+            await route.FetchAsync(new() { MaxRedirects = 0 });
+            await route.FulfillAsync(new() { Status = 503, ContentType = "text/html", Body = "<h1>Unavailable</h1>" });
+        });
     }
 }

@@ -7,12 +7,18 @@
 // - it contains a <pending-save>, or
 // - a script that sends its own request has set aria-busy on a button.
 //
+// An enhanced form that reaches no server stays on the screen, and is sent again until it does.
+//
 // This file has no imports, because the service worker wouldn't save them.
 
 const busyAfterMs = 250;
 const messageAfterMs = 2500;
 const healthCheckIntervalMs = 2000;
 const silentAfterMs = 5000;
+const retryMs = 1500;
+
+/** What a proxy answers while the app is restarting, and what the app answers without its database. */
+const unavailableStatuses = [502, 503, 504];
 
 /** The server pings every 15 seconds, and SignalR gives up on the connection after 30. */
 const maxQuietMs = 20000;
@@ -155,6 +161,51 @@ function ignoreRepeatedPress(event) {
   }
 }
 
+/**
+ * Sends a form until a server answers. Every try has the same key, by which the server can recognize a repeat.
+ * @param {typeof fetch} send
+ * @param {RequestInfo | URL} url
+ * @param {RequestInit} request
+ */
+async function sendUntilAnswered(send, url, request) {
+  // Typing changes what the form would send, so the next press takes this one's place.
+  const typing = new AbortController();
+  const onInput = () => typing.abort();
+  window.addEventListener("input", onInput, { once: true });
+  const key = [...crypto.getRandomValues(new Uint8Array(16))].map((byte) => byte.toString(16).padStart(2, "0")).join("");
+  const headers = { ...request.headers, "Idempotency-Key": key };
+
+  /** @type {Wait | undefined} */
+  let wait;
+  try {
+    for (;;) {
+      const response = await send(url, { ...request, headers, mode: "same-origin" }).catch(() => null);
+      request.signal?.throwIfAborted();
+      if (response && !unavailableStatuses.includes(response.status)) {
+        return response;
+      }
+
+      wait ??= addWait("saving");
+      await new Promise((resolve) => setTimeout(resolve, retryMs));
+      if (typing.signal.aborted) {
+        throw new TypeError("Failed to fetch, and the form has changed since it was sent.");
+      }
+    }
+  } finally {
+    window.removeEventListener("input", onInput);
+    endWait(wait);
+  }
+}
+
+/** Blazor would show any response as the page, even a proxy's error, and has no hook for its requests. */
+function resendEnhancedForms() {
+  const send = window.fetch.bind(window);
+  window.fetch = (url, request) => {
+    const isEnhancedPost = request?.method === "post" && new Headers(request.headers).get("accept")?.includes("blazor");
+    return request && isEnhancedPost ? sendUntilAnswered(send, url, request) : send(url, request);
+  };
+}
+
 function trackForms() {
   /** @type {Wait | undefined} */
   let current;
@@ -203,7 +254,7 @@ function trackForms() {
     render(); // The new page has reset the notice's attributes.
   });
 
-  // Blazor has no event for a failed request. It isn't sent again, because the server may have received it.
+  // Blazor has no event for a failed request. A search isn't sent again, nor is a form that has changed.
   window.addEventListener("unhandledrejection", ({ reason }) => {
     const isRequestError = /fetch|network|load failed|enhanced navigation/i.test(reason?.message);
     if (current && waits.has(current) && isRequestError) {
@@ -373,5 +424,6 @@ class PendingSave extends HTMLElement {
 customElements.define("pending-save", PendingSave);
 new ResizeObserver(placeNotice).observe(notice, { box: "border-box" });
 window.addEventListener("click", ignoreRepeatedPress, true);
+resendEnhancedForms();
 trackForms();
 trackBusyButtons();

@@ -7,6 +7,7 @@ using Interview.Web.Library.Answering.Parts;
 using Interview.Web.Library.Speaking;
 using Interview.Web.Shared;
 using Interview.Web.Shared.Drafts;
+using Interview.Web.Shared.Forms;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Components;
 
@@ -220,6 +221,15 @@ public sealed partial class PracticeCard(PracticeCards cards, VisitorAccounts vi
     {
         var answer = new CardAnswer(submitted, _item.Hints, submitted is null ? null : Confidence);
         _learner = await Context.EnsureVisitor(visitors);
-        await cards.Answer(_learner.Value, Question, answer);
+        if (Context.Request.FindPressId() is { } press)
+        {
+            // The browser may send this press again, as it does an answer that was given offline.
+            var attempt = new OfflineAttempt(press, Previous: null, TimeSpan.Zero);
+            await cards.AnswerOffline(_learner.Value, Question, answer, attempt);
+        }
+        else
+        {
+            await cards.Answer(_learner.Value, Question, answer);
+        }
     }
 }
