@@ -306,8 +306,8 @@ function usesItself(element, key) {
   return element.matches(key === " " ? "a, button, summary, input:not([type=range])" : "input, [role=region], [role=group]");
 }
 
-// Gives the page the look that the form with the settings has, and sends the form in the background.
-window.sendSettings = async (id) => {
+// Gives the page the look that the form with the settings has, and sends the touched fields in the background.
+window.sendSettings = async (id, touched) => {
   const form = document.getElementById(id);
   const fields = new FormData(form);
   for (const name of ["theme", "motion"]) {
@@ -319,7 +319,8 @@ window.sendSettings = async (id) => {
   }
 
   document.documentElement.dataset.singleKeys = fields.get("keys");
-  const answer = await fetch(form.action, { method: "POST", body: fields, keepalive: true, redirect: "manual" });
+  const body = new URLSearchParams([...fields].filter(([name]) => name.startsWith("_") || touched.includes(name)));
+  const answer = await fetch(form.action, { method: "POST", body, keepalive: true, redirect: "manual" });
   return answer.type === "opaqueredirect"; // a page that comes at once says what is wrong
 };
 
@@ -380,7 +381,7 @@ document.addEventListener("input", async ({ target }) => {
     return;
   }
 
-  const chosen = [...new FormData(form)].filter(([name, value]) => value !== "" && name !== "__RequestVerificationToken");
+  const chosen = [...new FormData(form)].filter(([name, value]) => value !== "" && name !== "_owner");
   const address = `${form.method === "post" ? location.pathname : form.action}${chosen.length > 0 ? "?" : ""}${new URLSearchParams(chosen)}`;
   const updates = await window.importPageUpdates();
   const answer = await updates?.fetchPage(address, { signal });

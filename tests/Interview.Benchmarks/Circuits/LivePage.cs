@@ -24,10 +24,8 @@ internal sealed partial record LivePage(Uri Address, string Html)
     /// <summary>On a quiz's page, the session that starting over would end. It's empty if there's none.</summary>
     public string RunningSession => ReplacesField.Match(Html).Groups["it"].Value;
 
-    /// <summary>The antiforgery token.</summary>
-    public string FormToken => TokenField.Match(Html) is { Success: true } found
-        ? found.Groups["it"].Value
-        : throw new NotMeasuredException($"{Address} has no form.");
+    /// <summary>Whom the page's forms were rendered for.</summary>
+    public string FormOwner => OwnerField.Match(Html).Groups["it"].Value;
 
     [GeneratedRegex("""<!--Blazor:(?<it>\{"type":"server".*?\})-->""", RegexOptions.Singleline, 1000)]
     private static partial Regex MarkerComment { get; }
@@ -35,8 +33,8 @@ internal sealed partial record LivePage(Uri Address, string Html)
     [GeneratedRegex("<!--Blazor-Server-Component-State:(?<it>.*?)-->", RegexOptions.Singleline, 1000)]
     private static partial Regex StateComment { get; }
 
-    [GeneratedRegex("""name="__RequestVerificationToken" value="(?<it>[^"]+)""", RegexOptions.None, 1000)]
-    private static partial Regex TokenField { get; }
+    [GeneratedRegex("""name="_owner" value="(?<it>[^"]+)""", RegexOptions.None, 1000)]
+    private static partial Regex OwnerField { get; }
 
     [GeneratedRegex("""name="replaces" value="(?<it>[^"]+)""", RegexOptions.None, 1000)]
     private static partial Regex ReplacesField { get; }

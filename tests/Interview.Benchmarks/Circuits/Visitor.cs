@@ -63,7 +63,7 @@ internal sealed class Visitor : IDisposable
         LivePage page, string action, Dictionary<string, string> fields, CancellationToken cancel)
     {
         using var form = new FormUrlEncodedContent(
-            new Dictionary<string, string>(fields) { ["__RequestVerificationToken"] = page.FormToken });
+            new Dictionary<string, string>(fields) { ["_owner"] = page.FormOwner });
         using var response = await Client.PostAsync(action, form, cancel);
         return await Page(response, cancel);
     }

@@ -29,7 +29,7 @@ public sealed class SingleNodeTests(Chromium chromium) : IDisposable
         await quiz.Primary.ClickAsync();
 
         await Expect(quiz.OpenTabNumber).ToHaveTextAsync("3");
-        Assert.Contains(await browser.CookiesAsync(), cookie => cookie.Name.Split('.')[0] == "__Host-interview-form");
+        Assert.Contains(await browser.CookiesAsync(), cookie => cookie.Name.Split('.')[0] == "__Host-interview");
         Assert.DoesNotContain("There is no setting", app.Log, StringComparison.Ordinal);
         var restored = new DatabaseOptions(DatabaseProvider.Sqlite, $"Data Source={_backups.FullName}/restored.db");
         await DatabaseBackup.Restore(restored, await WaitForBackup(), TestContext.Current.CancellationToken);

@@ -41,11 +41,11 @@ public sealed class AccountLogTests(AccountLogTests.LoggedApp app) : IClassFixtu
             using var failed = await _browser.SignIn(email, Wrong);
         }
 
-        using var forged = await _browser.Post("/account/sign-in", ("email", email));
+        using var forged = await _browser.PostFromAnotherSite("/account/sign-in", ("email", email));
 
         Assert.Contains("failed: wrong password for account .", app.Log, StringComparison.Ordinal);
         Assert.Contains("SignInPage rejected an attempt: rate limit reached.", app.Log, StringComparison.Ordinal);
-        Assert.Contains("A form without a valid token was refused: 400.", app.Log, StringComparison.Ordinal);
+        Assert.Contains("A form was refused, because it came from another site.", app.Log, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -85,11 +85,8 @@ public sealed class CompanySignInTests : IAsyncDisposable
         using var added = await owner.Submit("/account/password", "main form", ("password", Owner.Password));
         await owner.Page("/account");
 
-        // The sign-in page has no form now, so the token comes from another page.
-        var token = (await owner.Page("/account/password")).QuerySelector("[name=__RequestVerificationToken]")!;
         using var response = await owner.Post(
             "/account/sign-in",
-            ("__RequestVerificationToken", token.GetAttribute("value")!),
             ("_handler", "sign-in"),
             ("email", Email),
             ("password", Owner.Password));

@@ -10,8 +10,6 @@ namespace Interview.Web.Tests.Accounts;
 [Collection(nameof(SharedSmallApps))]
 public sealed class DeletedAccountTests(SmallApp app)
 {
-    private const string Token = "__RequestVerificationToken";
-
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Theory]
@@ -32,9 +30,9 @@ public sealed class DeletedAccountTests(SmallApp app)
     public async Task Its_forms_are_refused_with_a_page_that_says_what_to_do()
     {
         var browser = await SignInAndDelete();
-        var token = (await browser.Page("/questions/import")).QuerySelector($"[name={Token}]")!.GetAttribute("value")!;
+        var owner = (await browser.Page("/questions/import")).QuerySelector("[name=_owner]")!.GetAttribute("value")!;
 
-        using var response = await browser.Post("/account/sign-out-everywhere", (Token, token));
+        using var response = await browser.Post("/account/sign-out-everywhere", ("_owner", owner));
 
         Assert.Equal("That didn't go through", (await response.Page()).QuerySelector("h1")?.TextContent);
     }

@@ -86,16 +86,14 @@ public sealed class RequiredSignInTests(RequiredSignInTests.PrivateApp app)
     [Fact]
     public async Task A_partner_without_an_account_gets_the_results_of_the_sizing_sheet()
     {
-        const string Token = "__RequestVerificationToken";
         var (host, partner) = (app.CreateClient(), app.CreateClient());
         await host.Register();
         using var room = await host.Submit(
             "/mock/url-shortener", "form[action='/mock/start']", ("partner", "interviewer"));
         using var joined = await partner.Submit(await host.Invitation(room.Target()!), "main form");
-        var page = await partner.Page(joined.Target()!);
-        var token = page.QuerySelector($"[name={Token}]")!.GetAttribute("value")!;
+        await partner.Page(joined.Target()!);
 
-        using var results = await partner.Post("/mock/calculator/sheet", (Token, token), ("text", "6M / day"));
+        using var results = await partner.Post("/mock/calculator/sheet", ("text", "6M / day"));
 
         Assert.Equal(HttpStatusCode.OK, results.StatusCode);
         Assert.Equal("""["69/s"]""", await results.Content.ReadAsStringAsync(Cancel));

@@ -197,11 +197,11 @@ public sealed class SignInTests(App app) : IClassFixture<App>
     [InlineData("/account/sign-ins/0199f4bb-0000-7000-8000-000000000000/end")]
     [InlineData("/account/password")]
     [InlineData("/account/email")]
-    public async Task Nothing_changes_without_the_token_of_a_form(string address)
+    public async Task Another_site_changes_nothing(string address)
     {
         await _browser.Register();
 
-        using var answer = await _browser.Post(address, ("password", "another horse battery"));
+        using var answer = await _browser.PostFromAnotherSite(address, ("password", "another horse battery"));
 
         Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
         await _browser.Page("/account");

@@ -74,12 +74,10 @@ public sealed class SignUpTests(ProviderTests.ConnectedApp app, MailingApp maili
         var email = await app.CreateClient().Register();
         await using var site = With(app, "closed");
         var (browser, fresh) = (site.CreateClient(), Owner.NewAddress());
-        var token = (await browser.Page("/account/sign-in")).QuerySelector("[name=__RequestVerificationToken]")!;
 
         using var posted = await browser.Post(
             Register,
             ("_handler", "register"),
-            ("__RequestVerificationToken", token.GetAttribute("value")!),
             ("email", fresh),
             ("password", Owner.Password));
         using var signedIn = await browser.SignIn(email);

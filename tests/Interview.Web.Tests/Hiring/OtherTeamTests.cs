@@ -12,8 +12,6 @@ namespace Interview.Web.Tests.Hiring;
 [Collection(nameof(SharedSmallApps))]
 public sealed partial class OtherTeamTests(SmallApp app)
 {
-    private const string Token = "__RequestVerificationToken";
-
     [Fact]
     public async Task No_address_of_another_team_answers()
     {
@@ -36,7 +34,6 @@ public sealed partial class OtherTeamTests(SmallApp app)
             ["format"] = "csv",
             ["member"] = $"{owner.Id}",
         };
-        var token = (await stranger.Browser.Page("/teams?all=yes")).QuerySelector($"main [name={Token}]")!;
         var found = new List<string>();
 
         foreach (var (route, method) in Routes())
@@ -49,7 +46,7 @@ public sealed partial class OtherTeamTests(SmallApp app)
             using var answer = method == HttpMethod.Get.Method
                 ? await stranger.Browser.GetAsync(
                     new Uri(address, UriKind.Relative), TestContext.Current.CancellationToken)
-                : await stranger.Browser.Post(address, (Token, token.GetAttribute("value")!));
+                : await stranger.Browser.Post(address);
             if (answer.StatusCode is not (HttpStatusCode.NotFound or HttpStatusCode.BadRequest))
             {
                 found.Add($"{method} {address}: {answer.StatusCode}");

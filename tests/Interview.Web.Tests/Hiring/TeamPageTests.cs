@@ -197,9 +197,7 @@ public sealed class TeamPageTests(SmallApp app)
             await viewer.Browser.Page(page, HttpStatusCode.NotFound);
         }
 
-        var token = leaving.QuerySelector("[name=__RequestVerificationToken]")!.GetAttribute("value")!;
-        using var promoted = await viewer.Browser.Post(
-            $"{team}/members/{viewer.Id}/role", ("__RequestVerificationToken", token), ("role", "Owner"));
+        using var promoted = await viewer.Browser.Post($"{team}/members/{viewer.Id}/role", ("role", "Owner"));
         Assert.Equal(HttpStatusCode.NotFound, promoted.StatusCode);
     }
 
@@ -255,8 +253,8 @@ public sealed class TeamPageTests(SmallApp app)
         var page = await created.Page();
         var key = ("key", page.QuerySelector("button[name=key]")!.GetAttribute("value")!);
 
-        using var first = await owner.Browser.Post($"{team}/keys/withdraw", Token(page), key);
-        using var second = await owner.Browser.Post($"{team}/keys/withdraw", Token(page), key);
+        using var first = await owner.Browser.Post($"{team}/keys/withdraw", key);
+        using var second = await owner.Browser.Post($"{team}/keys/withdraw", key);
 
         Assert.StartsWith("Choose what the key", await Problem(refused), StringComparison.Ordinal);
         Assert.Equal(
@@ -296,9 +294,6 @@ public sealed class TeamPageTests(SmallApp app)
         Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
         return (await answer.Page()).QuerySelector("main form .callout p")!.TextContent;
     }
-
-    private static (string Name, string Value) Token(IHtmlDocument page) =>
-        ("__RequestVerificationToken", page.QuerySelector("[name=__RequestVerificationToken]")!.GetAttribute("value")!);
 
     private static async Task<string> Next(Member member, string team) =>
         (await member.Browser.Page(team)).QuerySelector(".set-test")!.TextContent;

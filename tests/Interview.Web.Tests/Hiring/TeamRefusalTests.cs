@@ -44,11 +44,7 @@ public sealed class TeamRefusalTests(SmallApp app)
 
     private static async Task<string> PostRefused(Member member, string url)
     {
-        const string tokenName = "__RequestVerificationToken";
-        var page = await member.Browser.Page("/teams?all=yes");
-        var token = page.QuerySelector($"[name={tokenName}]")!.GetAttribute("value")!;
-        using var form = new FormUrlEncodedContent([new(tokenName, token)]);
-        using var response = await member.Browser.PostAsync(url, form, TestContext.Current.CancellationToken);
+        using var response = await member.Browser.Post(url);
         Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);
         return await response.Text();
     }

@@ -49,12 +49,20 @@ internal static class Browsing
     }
 
     /// <summary>Posts a named form from a tab that's older than the page's current state.</summary>
-    public static async Task<HttpResponseMessage> SubmitEarlierForm(
-        this HttpClient browser, string address, string form, params (string Name, string Value)[] fields)
+    public static Task<HttpResponseMessage> SubmitEarlierForm(
+        this HttpClient browser, string address, string form, params (string Name, string Value)[] fields) =>
+        browser.Post(address, [("_handler", form), .. fields]);
+
+    /// <summary>Posts fields as a page of another site would.</summary>
+    public static async Task<HttpResponseMessage> PostFromAnotherSite(
+        this HttpClient browser, string address, params (string Name, string Value)[] fields)
     {
-        const string Token = "__RequestVerificationToken";
-        var token = (await browser.Page("/teams?all=yes")).QuerySelector($"[name={Token}]")!.GetAttribute("value")!;
-        return await browser.Post(address, [(Token, token), ("_handler", form), .. fields]);
+        using var request = new HttpRequestMessage(HttpMethod.Post, address)
+        {
+            Content = new FormUrlEncodedContent(fields.Select(field => KeyValuePair.Create(field.Name, field.Value))),
+            Headers = { { "Sec-Fetch-Site", "cross-site" } },
+        };
+        return await browser.SendAsync(request, Cancel);
     }
 
     /// <summary>Starts a quiz and returns the session's URL.</summary>

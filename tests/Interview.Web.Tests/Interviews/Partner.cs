@@ -79,9 +79,7 @@ internal sealed class Partner(HttpClient browser)
     public async Task SendHeartbeat()
     {
         var heartbeat = Page.QuerySelector("partner-pulse")!;
-        var token = heartbeat.QuerySelector("input")!;
-        using var response = await browser.Post(
-            heartbeat.GetAttribute("address")!, (token.GetAttribute("name")!, token.GetAttribute("value")!));
+        using var response = await browser.Post(heartbeat.GetAttribute("address")!);
         Assert.Equal(HttpStatusCode.OK, response.StatusCode);
         await Open(_url);
     }

@@ -125,7 +125,7 @@ public sealed class PartnerPageTests
         await Agree(ana, ben, match);
 
         var page = await ana.Page(match);
-        using var pasted = await ana.Send($"{match}/change", ("what", "link"), ("value", "https://calls.example/a"));
+        using var pasted = await ana.Post($"{match}/change", ("what", "link"), ("value", "https://calls.example/a"));
 
         Assert.Contains(words, page.GetElementById("call")!.TextContent, StringComparison.Ordinal);
         Assert.Equal(canPaste, page.QuerySelector(".paste") is not null);
@@ -149,7 +149,7 @@ public sealed class PartnerPageTests
 
         async Task AssertRefused(string link, string message)
         {
-            using var pasted = await ana.Send($"{match}/change", ("what", "link"), ("value", link));
+            using var pasted = await ana.Post($"{match}/change", ("what", "link"), ("value", link));
             Assert.Contains(message, (await ana.Page(pasted.Target()!)).Body!.TextContent, StringComparison.Ordinal);
         }
     }
@@ -167,8 +167,8 @@ public sealed class PartnerPageTests
         using var zone = await ana.Submit(Home, "#week", ("zone", "Mars/Olympus"), ("act", "99999999999 Senior"));
         using var hours =
             await eve.Submit(Home, "#week", ("hours", "9999-12-31T23"), ("hours", "0001-01-01T00"), ("hours", "x"));
-        using var moved = await ana.Send($"{match}/change", ("what", "time"), ("value", "-1"));
-        using var left = await eve.Send($"{match}/leave");
+        using var moved = await ana.Post($"{match}/change", ("what", "time"), ("value", "-1"));
+        using var left = await eve.Post($"{match}/leave");
 
         Assert.Contains("without digits or links", await named.Text(), StringComparison.Ordinal);
         Assert.Contains(

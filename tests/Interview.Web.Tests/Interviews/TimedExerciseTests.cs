@@ -61,8 +61,8 @@ public sealed class TimedExerciseTests(ExerciseApp app) : IClassFixture<Exercise
     {
         var room = await WithPartner();
 
-        using var run = await Send(_partner, $"{room}/run", ("code", CodeSamples.Holds));
-        using var next = await Send(_candidate, $"{room}/act", ("act", "next"));
+        using var run = await _partner.Post($"{room}/run", ("code", CodeSamples.Holds));
+        using var next = await _candidate.Post($"{room}/act", ("act", "next"));
 
         Assert.Equal((HttpStatusCode.NotFound, HttpStatusCode.Conflict), (run.StatusCode, next.StatusCode));
     }
@@ -101,7 +101,7 @@ public sealed class TimedExerciseTests(ExerciseApp app) : IClassFixture<Exercise
         await Run(room, CodeSamples.Broken);
         await Act(_candidate, room, act, ("text", "Hm."));
 
-        using var answer = await Send(_candidate, $"{room}/run", ("code", code));
+        using var answer = await _candidate.Post($"{room}/run", ("code", code));
 
         Assert.Equal(why, await answer.Content.ReadAsStringAsync(TestContext.Current.CancellationToken));
     }
@@ -113,8 +113,8 @@ public sealed class TimedExerciseTests(ExerciseApp app) : IClassFixture<Exercise
         await Run(room, CodeSamples.Stuck);
         await Act(_partner, room, "end");
 
-        using var shared = await Send(_candidate, $"{room}/share", ("shared", "on"));
-        using var swapped = await Send(_partner, $"{room}/swap");
+        using var shared = await _candidate.Post($"{room}/share", ("shared", "on"));
+        using var swapped = await _partner.Post($"{room}/swap");
 
         var link = (await _candidate.Page($"{room}/report")).QuerySelector("#report-address")!.GetAttribute("value")!;
         Has(await app.CreateClient().Page(new Uri(link).AbsolutePath), "main", "Attempt 1: Stuck", "waits for");
@@ -124,17 +124,10 @@ public sealed class TimedExerciseTests(ExerciseApp app) : IClassFixture<Exercise
     private static void Has(IHtmlDocument page, string part, params string[] texts) => Assert.All(
         texts, text => Assert.Contains(text, page.QuerySelector(part)?.TextContent, StringComparison.Ordinal));
 
-    private static async Task<HttpResponseMessage> Send(
-        HttpClient browser, string address, params (string Name, string Value)[] fields)
-    {
-        var token = (await browser.Page(List)).QuerySelector("main [name=__RequestVerificationToken]")!;
-        return await browser.Post(address, [(token.GetAttribute("name")!, token.GetAttribute("value")!), .. fields]);
-    }
-
     private static async Task<IHtmlDocument> Act(
         HttpClient browser, string room, string act, params (string Name, string Value)[] fields)
     {
-        using var answer = await Send(browser, $"{room}/act", [("act", act), .. fields]);
+        using var answer = await browser.Post($"{room}/act", [("act", act), .. fields]);
         return await browser.Page(answer.Target()!);
     }
 

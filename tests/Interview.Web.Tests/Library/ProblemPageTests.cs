@@ -54,9 +54,7 @@ public sealed class ProblemPageTests(ProblemPageTests.CuratedApp app) : IClassFi
         {
             var page = await browser.Page(List);
             Assert.DoesNotContain("A secret typo", page.Body!.TextContent, StringComparison.Ordinal);
-            var token = (await browser.Page(Form)).QuerySelector("main [name=__RequestVerificationToken]")!;
-            using var closed = await browser.Post(
-                $"{List}/{report.Id}", (token.GetAttribute("name")!, token.GetAttribute("value")!), ("closed", "on"));
+            using var closed = await browser.Post($"{List}/{report.Id}", ("closed", "on"));
             Assert.Equal(HttpStatusCode.NotFound, closed.StatusCode);
         }
 

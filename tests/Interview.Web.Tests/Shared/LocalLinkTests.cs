@@ -33,7 +33,7 @@ public sealed class LocalLinkTests(App app)
     public async Task A_report_has_the_notice_before_its_link_is_created_and_the_notice_leads_to_the_manual()
     {
         var room = await _browser.StartWith(app.CreateClient());
-        using var ended = await _browser.Send($"{room}/act", ("act", "end"));
+        using var ended = await _browser.Post($"{room}/act", ("act", "end"));
 
         var report = await _browser.Page($"{room}/report");
 

@@ -103,13 +103,11 @@ public sealed class TryPageTests(App app)
     public async Task A_file_is_read_as_it_was_saved(string name)
     {
         var encoding = Encoding.GetEncoding(name);
-        var token = (await _browser.Page("/try/history")).QuerySelector("#try [name=__RequestVerificationToken]")!;
         using var file = new ByteArrayContent(encoding.GetBytes("\uFEFF\r\n\e[32mZoë\e[0m 0..1 get x -> 1\r\n\r\n"));
         using var handler = new StringContent("try");
-        using var proof = new StringContent(token.GetAttribute("value")!);
         using var form = new MultipartFormDataContent
         {
-            { handler, "_handler" }, { proof, "__RequestVerificationToken" }, { file, "file", "history.txt" },
+            { handler, "_handler" }, { file, "file", "history.txt" },
         };
 
         using var answer = await _browser.PostAsync(

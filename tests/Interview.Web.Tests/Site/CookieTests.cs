@@ -11,7 +11,7 @@ public sealed class CookieTests(App app)
     {
         var cookies = await Cookies("https://interview.example");
 
-        Assert.Equal(["__Host-interview", "__Host-interview-form"], Names(cookies));
+        Assert.Equal(["__Host-interview"], Names(cookies));
         Assert.All(cookies, cookie =>
         {
             Assert.True(cookie.Secure);
@@ -27,7 +27,7 @@ public sealed class CookieTests(App app)
     {
         var cookies = await Cookies("http://interview.example");
 
-        Assert.Equal(["interview", "interview-form"], Names(cookies));
+        Assert.Equal(["interview"], Names(cookies));
         Assert.All(cookies, cookie => Assert.True(cookie.HttpOnly));
     }
 
@@ -61,14 +61,8 @@ public sealed class CookieTests(App app)
     private async Task<List<SetCookieHeaderValue>> Cookies(string origin)
     {
         var browser = app.CreateClient(new() { BaseAddress = new Uri(origin), AllowAutoRedirect = false });
-        using var form = await browser.GetAsync(
-            new Uri("/quiz/distributed-systems-30", UriKind.Relative), TestContext.Current.CancellationToken);
         using var start = await browser.Submit("/quiz/distributed-systems-30", "form.ways", ("mode", "practice"));
-        return
-        [
-            .. SetCookieHeaderValue.ParseList([.. form.Headers.GetValues("Set-Cookie")]),
-            .. SetCookieHeaderValue.ParseList([.. start.Headers.GetValues("Set-Cookie")]),
-        ];
+        return [.. SetCookieHeaderValue.ParseList([.. start.Headers.GetValues("Set-Cookie")])];
     }
 
     private static IEnumerable<string> Names(List<SetCookieHeaderValue> cookies) =>

@@ -16,7 +16,7 @@ public sealed class FailureTests(App app)
     [InlineData("/questions/replication/quorum-overlap")]
     public async Task A_form_that_is_not_ours_is_refused_with_a_page_that_says_what_to_do(string address)
     {
-        using var answer = await _browser.Post(address, ("answer", "0"), ("_handler", "practice"));
+        using var answer = await _browser.PostFromAnotherSite(address, ("answer", "0"), ("_handler", "practice"));
 
         Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
         Assert.Contains(
@@ -36,11 +36,9 @@ public sealed class FailureTests(App app)
     [Fact]
     public async Task A_form_about_something_that_is_not_there_finds_no_page()
     {
-        var token = (await _browser.Page("/quiz/distributed-systems-30")).QuerySelector(".ways [type=hidden]")!;
 
         using var answer = await _browser.Post(
             "/quiz/no-such-quiz/start",
-            (token.GetAttribute("name")!, token.GetAttribute("value")!),
             ("mode", "practice"));
 
         Assert.Equal(HttpStatusCode.NotFound, answer.StatusCode);

@@ -1,9 +1,5 @@
 using System.Net;
-using Interview.Questions;
 using Interview.Web.Tests.Hosting;
-using Microsoft.AspNetCore.OutputCaching;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Site;
 
@@ -11,28 +7,6 @@ namespace Interview.Web.Tests.Site;
 public sealed class NewVisitorPageTests(App app) : IClassFixture<App>
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
-    [Fact]
-    public async Task No_cached_page_has_a_form_that_needs_a_token()
-    {
-        var bank = app.Services.GetRequiredService<QuestionBank>();
-        var addresses = app.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>()
-            .Where(endpoint => endpoint.Metadata.GetMetadata<OutputCacheAttribute>() is not null)
-            .SelectMany(endpoint => endpoint.RoutePattern.RawText switch
-            {
-                "/docs/{Slug}" => bank.Docs.Select(document => $"/docs/{document.Slug}"),
-                "/lookup/{Slug}" => bank.Lookups.Select(lookup => $"/lookup/{lookup.Slug}"),
-                var address => [address!],
-            })
-            .ToList();
-
-        Assert.Contains("/guides", addresses);
-        foreach (var address in addresses)
-        {
-            var page = await app.CreateClient().Page(address);
-            Assert.True(page.QuerySelector("[name=__RequestVerificationToken], form[method=post]") is null, address);
-        }
-    }
 
     [Fact]
     public async Task Each_new_visitor_can_press_Continue_on_a_topics_page()
@@ -46,7 +20,7 @@ public sealed class NewVisitorPageTests(App app) : IClassFixture<App>
     }
 
     [Fact]
-    public async Task Each_browser_gets_a_cookie_of_its_own_with_a_cached_page_and_keeps_it()
+    public async Task A_cached_page_has_its_security_policy_and_no_cookie()
     {
         var browser = app.CreateClient();
         using var first = await Get(app.CreateClient(), "/sources");
@@ -55,8 +29,7 @@ public sealed class NewVisitorPageTests(App app) : IClassFixture<App>
         using var again = await Get(browser, "/sources");
 
         Assert.True(IsCached(second) && IsCached(again));
-        Assert.NotEqual(Assert.Single(Cookies(first)), Assert.Single(Cookies(second)), StringComparer.Ordinal);
-        Assert.Empty(Cookies(again));
+        Assert.Empty(Cookies(second));
         Assert.Equal(Header(first, "Content-Security-Policy"), Header(second, "Content-Security-Policy"));
         await browser.StartQuiz();
     }

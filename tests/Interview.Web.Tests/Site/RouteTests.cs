@@ -87,15 +87,16 @@ public sealed class RouteTests(App app)
     }
 
     [Fact]
-    public void Every_endpoint_of_a_form_asks_for_its_token()
+    public void Every_endpoint_outside_the_API_has_its_origin_checked()
     {
         var open =
             from endpoint in app.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>()
             where endpoint.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods is ["POST"]
-            where endpoint.Metadata.GetMetadata<IAntiforgeryMetadata>() is null
+            where endpoint.Metadata.GetMetadata<IAntiforgeryMetadata>() is not { RequiresValidation: true }
             select endpoint.RoutePattern.RawText;
 
-        Assert.All(open, route => Assert.StartsWith("/api/", route, StringComparison.Ordinal));
+        // A design's run changes nothing, and an email's key stands in for the cookie.
+        Assert.All(open, route => Assert.Matches(@"^/(api/|designs/\{slug\}/run|emails/off/)", route));
     }
 
     [Fact]

@@ -1,10 +1,9 @@
 using System.Globalization;
 using Bunit;
 using Interview.Playback.Formatting;
+using Interview.Web.Shared.Forms;
 using Interview.Web.Shared.Fragments;
-using Microsoft.AspNetCore.Antiforgery;
 using Microsoft.AspNetCore.Components;
-using Microsoft.AspNetCore.Components.Forms;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.UnitTests.Shared;
@@ -50,18 +49,11 @@ public sealed class CachedFragmentTests : BunitContext
     }
 
     [Fact]
-    public void A_form_has_the_token_of_whoever_gets_the_page()
+    public void A_form_is_refused_because_it_would_name_one_user_to_everyone()
     {
-        var tokens = new Tokens();
-        Services.AddSingleton<AntiforgeryStateProvider>(tokens).AddOptions<AntiforgeryOptions>();
+        var error = Assert.Throws<InvalidOperationException>(Form);
 
-        var first = Form();
-        tokens.Token = "second";
-        var second = Form();
-
-        Assert.Equal("first", first.Find("input").GetAttribute("value"));
-        Assert.Equal("second", second.Find("input").GetAttribute("value"));
-        Assert.Equal(first.Markup.Replace("first", "second", StringComparison.Ordinal), second.Markup);
+        Assert.Contains("can't contain a form", error.Message, StringComparison.Ordinal);
     }
 
     protected override void Dispose(bool disposing)
@@ -89,15 +81,8 @@ public sealed class CachedFragmentTests : BunitContext
         .Add(fragment => fragment.ChildContent, page =>
         {
             page.OpenElement(0, "form");
-            page.OpenComponent<AntiforgeryToken>(1);
+            page.OpenComponent<FormOwner>(1);
             page.CloseComponent();
             page.CloseElement();
         }));
-
-    private sealed class Tokens : AntiforgeryStateProvider
-    {
-        public string Token { get; set; } = "first";
-
-        public override AntiforgeryRequestToken GetAntiforgeryToken() => new(Token, "token");
-    }
 }

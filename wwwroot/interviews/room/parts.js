@@ -1,7 +1,5 @@
 // Parts of the room that come anew from the server, while somebody uses them.
 
-export const tokens = "[name=__RequestVerificationToken]"; // each answer has its own
-
 const computed = "sizing-sheet > :is(.results, [role=status])"; // by the browser
 
 const unspoken = ".mine, h2, details, figure, pre, table, form, a[target], [role=tooltip], [hidden]";
@@ -17,7 +15,7 @@ export function saidIn(line) {
 // What the server wrote: equal for two parts where nothing has changed.
 export function shape(part) {
   const copy = part.cloneNode(true);
-  copy.querySelectorAll(`${tokens}, progress, saved-draft, ${computed}`).forEach((one) => one.remove());
+  copy.querySelectorAll(`progress, saved-draft, ${computed}`).forEach((one) => one.remove());
   copy.querySelectorAll("round-clock").forEach((clock) => {
     clock.textContent = "";
     clock.removeAttribute("seconds");

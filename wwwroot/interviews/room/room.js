@@ -4,7 +4,7 @@
 import { fetchPage } from "../../shared/page-updates.js";
 import "./clock.js";
 import { Layout } from "./layout.js";
-import { replace, shape, tokens } from "./parts.js";
+import { replace, shape } from "./parts.js";
 import { attendScript } from "./script.js";
 import { openVersions } from "./versions.js";
 
@@ -231,8 +231,6 @@ class MockRoom extends HTMLElement {
 
   #take(page) {
     document.title = page.title;
-    const token = page.querySelector(tokens)?.value;
-    this.querySelectorAll(tokens).forEach((one) => { one.value = token ?? one.value; });
     for (const id of parts) {
       const [before, after] = [this.querySelector(`#${id}`), page.getElementById(id)];
       const isOwn = before?.matches("form *") || [before, after].every((one) => one?.matches("[data-stays]")); // to write on

@@ -1,7 +1,6 @@
 // The earlier versions of notes, estimates, or drawing, in a dialog. Restoring one makes a version of what it replaces.
 
 import { element } from "../board/element.js";
-import { tokens } from "./parts.js";
 
 const words = {
   none: "No earlier versions yet. We keep one every two minutes, after each stage, and before a deletion.",
@@ -95,9 +94,7 @@ class VersionsDialog {
     button.setAttribute("aria-busy", "true");
     const { draft } = this.#form.querySelector("saved-draft");
     const isSafe = await draft.save() || draft.state === "large"; // which will never be saved
-    const body = new URLSearchParams({
-      __RequestVerificationToken: this.#form.querySelector(tokens).value, version: this.#chosen.number,
-    });
+    const body = new URLSearchParams({ _owner: this.#form.elements._owner.value, version: this.#chosen.number });
     const restored = isSafe && await ask(this.#button.dataset.versions, { method: "POST", body });
     button.removeAttribute("aria-busy");
     if (!restored) {

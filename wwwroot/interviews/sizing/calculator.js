@@ -3,7 +3,6 @@
 
 /** The pause in typing before a request is sent. */
 const pauseMs = 120;
-const tokenName = "__RequestVerificationToken";
 
 /** @type {WeakMap<Element, AbortController>} */
 const requests = new WeakMap();
@@ -21,8 +20,7 @@ export function calculate(field, kind, fields, show) {
   requests.get(field)?.abort();
   requests.set(field, request);
   setTimeout(async () => {
-    const token = field.closest("form")?.querySelector(`[name=${tokenName}]`)?.getAttribute("value") ?? "";
-    const body = new URLSearchParams({ ...fields, [tokenName]: token });
+    const body = new URLSearchParams(fields);
     const result = await fetch(`/mock/calculator/${kind}`, { method: "POST", body, signal: request.signal })
       .then((response) => response.ok ? response.json() : null).catch(() => null);
     if (!request.signal.aborted) {

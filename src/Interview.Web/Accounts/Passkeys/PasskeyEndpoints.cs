@@ -28,8 +28,7 @@ internal static class PasskeyEndpoints
         recentlySignedIn.MapPost("/remove", Remove);
     }
 
-    // The unused form parameter makes ASP.NET Core require an antiforgery token.
-    private static async Task<IResult> GetRequestOptions([FromForm] string? _, AccountSignIn signIn) =>
+    private static async Task<IResult> GetRequestOptions(AccountSignIn signIn) =>
         TypedResults.Text(await signIn.MakePasskeyRequestOptionsAsync(null), "application/json");
 
     private static async Task<IResult> SignIn(
@@ -50,7 +49,7 @@ internal static class PasskeyEndpoints
     }
 
     private static async Task<IResult> GetCreationOptions(
-        [FromForm] string? _, AccountSignIn signIn, UserManager<Account> accounts, HttpContext context) =>
+        AccountSignIn signIn, UserManager<Account> accounts, HttpContext context) =>
         await BuildCreationOptions((await accounts.GetUserAsync(context.User))!, signIn);
 
     /// <summary>Issues a challenge for an account's new passkey.</summary>

@@ -16,9 +16,7 @@ internal static class PasskeyRules
             !context.CrossOrigin && IsSameOrigin(context.Origin, context.HttpContext.Request));
     }
 
-    /// <summary>
-    /// Identity would compare against the request's own origin, which browsers omit from a form that sends no referrer.
-    /// </summary>
+    /// <summary>Identity would compare against the Origin header, which a proxy or an extension can remove.</summary>
     private static bool IsSameOrigin(string origin, HttpRequest request) =>
         Uri.TryCreate(origin, UriKind.Absolute, out var page)
         && string.Equals(page.Authority, request.Host.Value, StringComparison.OrdinalIgnoreCase);

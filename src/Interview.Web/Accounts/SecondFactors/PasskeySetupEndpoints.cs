@@ -16,9 +16,8 @@ internal static class PasskeySetupEndpoints
         routes.MapPost($"{Url}/add", Add);
     }
 
-    // The unused form parameter makes ASP.NET Core require an antiforgery token.
     private static async Task<IResult> GetCreationOptions(
-        [FromForm] string? _, SecondFactorSetup setup, AccountSignIn signIn)
+        SecondFactorSetup setup, AccountSignIn signIn)
     {
         if (await setup.FindAccountWithoutPasskey() is { } account)
         {

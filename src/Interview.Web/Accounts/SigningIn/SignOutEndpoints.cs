@@ -2,19 +2,18 @@ using System.Security.Claims;
 using Interview.Data.Accounts;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Identity;
-using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Accounts.SigningIn;
 
 /// <summary>Endpoints that end sign-ins.</summary>
-/// <remarks>The unused form parameters make ASP.NET Core validate the antiforgery token.</remarks>
 internal static class SignOutEndpoints
 {
     public const string Url = "/account/sign-out";
 
     public static void MapSignOut(this IEndpointRouteBuilder routes)
     {
-        routes.MapPost(Url, SignOutCurrent).RequireAuthorization();
+        // Without the cast, this would be mapped as a RequestDelegate, and its redirect would be dropped.
+        routes.MapPost(Url, (Func<HttpContext, Task<IResult>>)SignOutCurrent).RequireAuthorization();
         routes.MapPost("/account/sign-out-everywhere", SignOutEverywhere).RequireAuthorization();
         routes.MapPost("/account/sign-ins/{signIn:guid}/end", SignOutById).RequireAuthorization();
     }
@@ -26,20 +25,19 @@ internal static class SignOutEndpoints
         await context.RequestServices.GetRequiredService<AccountSignIn>().SignOutAsync();
     }
 
-    private static async Task<IResult> SignOutCurrent([FromForm] string? _, HttpContext context)
+    private static async Task<IResult> SignOutCurrent(HttpContext context)
     {
         await SignOut(context.User, context);
         return TypedResults.LocalRedirect("/");
     }
 
-    private static async Task<IResult> SignOutById(Guid signIn, [FromForm] string? _, HttpContext context)
+    private static async Task<IResult> SignOutById(Guid signIn, HttpContext context)
     {
         await EndSignIn(context.User, signIn, context.RequestServices);
         return TypedResults.LocalRedirect("/account");
     }
 
     private static async Task<IResult> SignOutEverywhere(
-        [FromForm] string? _,
         UserManager<Account> accounts,
         AccountSignIn signIn,
         CookieValidator validator,

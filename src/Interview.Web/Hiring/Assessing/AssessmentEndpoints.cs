@@ -67,7 +67,7 @@ internal static class AssessmentEndpoints
 
     /// <summary>Continues a running or reopened attempt in this browser, and ends it in the previous one.</summary>
     private static async Task<IResult> Continue(
-        string key, [FromForm] string? _, AssessmentSeats seats, VisitorAccounts visitors, HttpContext context)
+        string key, AssessmentSeats seats, VisitorAccounts visitors, HttpContext context)
     {
         var browser = await context.EnsureVisitor(visitors);
         var continued = await seats.Continue(key, browser, context.RequestAborted);
@@ -76,7 +76,7 @@ internal static class AssessmentEndpoints
 
     /// <summary>Asks the team to delete the candidate's data.</summary>
     private static async Task<IResult> RequestDeletion(
-        string key, [FromForm] string? _, DeletionRequests requests, HttpContext context)
+        string key, DeletionRequests requests, HttpContext context)
     {
         await requests.Submit(key, context.RequestAborted);
         return TypedResults.LocalRedirect($"{GetUrl(key)}#data-heading");

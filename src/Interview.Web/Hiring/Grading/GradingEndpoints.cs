@@ -86,7 +86,7 @@ internal static class GradingEndpoints
         public string? Question { get; init; }
 
         [FromForm]
-        public required FormValue[] Found { get; init; }
+        public required string[] Found { get; init; }
 
         [FromForm]
         public string? Comment { get; init; }
@@ -94,7 +94,7 @@ internal static class GradingEndpoints
         /// <summary>The grade, or null if the input is invalid.</summary>
         public RubricGrade? ToGrade()
         {
-            var found = Found.Select(point => FormText.ParseInt(point.Text)).ToList();
+            var found = Found.Select(FormText.ParseInt).ToList();
             if (FormText.ParseInt(Place) is not { } index || found.Contains(null))
             {
                 return null;

@@ -32,7 +32,7 @@ internal static class LiveInterviewEndpoints
     }
 
     private static async Task<IResult> ReplaceLink(
-        Guid teamId, Guid interview, [FromForm] string? _, LiveInterviewControls controls, HttpContext context)
+        Guid teamId, Guid interview, LiveInterviewControls controls, HttpContext context)
     {
         var outcome = await controls.ReplaceLink(context.GetMemberId(), teamId, interview);
         return outcome.RedirectOrNotFound(LiveInterviewText.GetUrl(teamId, interview));

@@ -60,7 +60,7 @@ internal static class CandidateEndpoints
     }
 
     private static async Task<IResult> ClosePublicLink(
-        Guid teamId, Guid assessment, [FromForm] string? _, Assessments assessments, HttpContext context)
+        Guid teamId, Guid assessment, Assessments assessments, HttpContext context)
     {
         var outcome = await assessments.RevokePublicLink(context.GetMemberId(), teamId, assessment);
         return outcome.RedirectOrNotFound($"/teams/{teamId}/assessments/{assessment}/invite");

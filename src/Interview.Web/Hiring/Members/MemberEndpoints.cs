@@ -6,7 +6,6 @@ using Microsoft.AspNetCore.Mvc;
 namespace Interview.Web.Hiring.Members;
 
 /// <summary>The endpoints for managing members and the ways to join.</summary>
-/// <remarks>The unused form parameters make ASP.NET Core validate the antiforgery token.</remarks>
 internal static class MemberEndpoints
 {
     public static void MapMembers(this IEndpointRouteBuilder team)
@@ -48,7 +47,7 @@ internal static class MemberEndpoints
     }
 
     private static async Task<IResult> Remove(
-        Guid teamId, Guid member, [FromForm] string? _, TeamStore teams, HttpContext context)
+        Guid teamId, Guid member, TeamStore teams, HttpContext context)
     {
         var user = context.GetMemberId();
         var outcome = await teams.Remove(user, teamId, member);
@@ -56,21 +55,21 @@ internal static class MemberEndpoints
     }
 
     private static async Task<IResult> WithdrawOrphanedGrants(
-        Guid teamId, Guid member, [FromForm] string? _, OrphanedGrants grants, HttpContext context)
+        Guid teamId, Guid member, OrphanedGrants grants, HttpContext context)
     {
         var outcome = await grants.Withdraw(context.GetMemberId(), teamId, member);
         return outcome.RedirectOrNotFound($"/teams/{teamId}/members");
     }
 
     private static async Task<IResult> KeepOrphanedGrants(
-        Guid teamId, Guid member, [FromForm] string? _, OrphanedGrants grants, HttpContext context)
+        Guid teamId, Guid member, OrphanedGrants grants, HttpContext context)
     {
         var outcome = await grants.Keep(context.GetMemberId(), teamId, member);
         return outcome.RedirectOrNotFound($"/teams/{teamId}/members");
     }
 
     private static async Task<IResult> WithdrawInvitation(
-        Guid teamId, Guid invitation, [FromForm] string? _, TeamStore teams, HttpContext context)
+        Guid teamId, Guid invitation, TeamStore teams, HttpContext context)
     {
         var outcome = await teams.Withdraw(context.GetMemberId(), teamId, invitation);
         return outcome.RedirectOrNotFound($"/teams/{teamId}/members");
@@ -95,7 +94,7 @@ internal static class MemberEndpoints
     }
 
     private static async Task<IResult> RemoveRule(
-        Guid teamId, Guid rule, [FromForm] string? _, JoinRules rules, HttpContext context)
+        Guid teamId, Guid rule, JoinRules rules, HttpContext context)
     {
         var outcome = await rules.Remove(context.GetMemberId(), teamId, rule);
         return outcome.RedirectOrNotFound($"/teams/{teamId}/members");

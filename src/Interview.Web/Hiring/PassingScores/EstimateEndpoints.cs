@@ -34,7 +34,7 @@ internal static class EstimateEndpoints
     }
 
     private static async Task<IResult> Withdraw(
-        Guid teamId, Guid assessment, [FromForm] string? _, Estimates estimates, HttpContext context)
+        Guid teamId, Guid assessment, Estimates estimates, HttpContext context)
     {
         var outcome = await estimates.Withdraw(context.GetMemberId(), teamId, assessment);
         return outcome.RedirectOrNotFound($"/teams/{teamId}/assessments/{assessment}{ViewPath}");

@@ -26,7 +26,7 @@ internal static class AssessmentReportEndpoints
     }
 
     private static async Task<IResult> WithdrawLink(
-        Guid teamId, Guid assessment, Guid link, [FromForm] string? _, ReportLinks links, HttpContext context)
+        Guid teamId, Guid assessment, Guid link, ReportLinks links, HttpContext context)
     {
         var outcome = await links.Withdraw(context.GetMemberId(), teamId, link);
         return outcome.RedirectOrNotFound($"{GetAssessmentUrl(teamId, assessment)}#share");

@@ -80,7 +80,7 @@ internal static class MockReportEndpoints
     }
 
     private static async Task<IResult> Delete(
-        Guid id, [FromForm] string? _, MockSessions sessions, HttpContext context)
+        Guid id, MockSessions sessions, HttpContext context)
     {
         if (context.User.GetVisitorId() is not { } user)
         {

@@ -108,7 +108,7 @@ internal static class RoomEndpoints
         FormText.ParseInt(text) is { } minutes && StageDurations.Lengths.Contains(minutes) ? minutes : null;
 
     private static async Task<IResult> Join(
-        string key, [FromForm] string? _, MockInvitations invitations, VisitorAccounts visitors, HttpContext context)
+        string key, MockInvitations invitations, VisitorAccounts visitors, HttpContext context)
     {
         var user = await context.EnsureVisitor(visitors);
         var joined = await invitations.Join(user, key);
@@ -179,7 +179,6 @@ internal static class RoomEndpoints
 
     private static async Task<IResult> SwapRoles(
         Guid id,
-        [FromForm] string? _,
         QuestionBank bank,
         MockSessions sessions,
         MockInvitations invitations,

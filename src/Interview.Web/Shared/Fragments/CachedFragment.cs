@@ -1,12 +1,10 @@
 using Microsoft.AspNetCore.Components;
-using Microsoft.AspNetCore.Components.Forms;
-using Microsoft.AspNetCore.Components.Rendering;
 
 namespace Interview.Web.Shared.Fragments;
 
 /// <summary>
-/// A page fragment that's rendered once and shared by all visitors. Only the language and antiforgery tokens may vary,
-/// so it can't contain personal data or interactive components.
+/// A page fragment that's rendered once and shared by all visitors. Only the language may vary, so it can't contain
+/// personal data, a form that posts, or interactive components.
 /// </summary>
 /// <remarks>Like any cache, it has to save at least a tenth of its page's time on a warm server.</remarks>
 public sealed class CachedFragment : IComponent
@@ -42,22 +40,7 @@ public sealed class CachedFragment : IComponent
         }
 
         var context = new FragmentRenderContext(Services, _renderHandle.Assets);
-        var pieces = await Cache.GetOrRender(Of, Part, ChildContent, context);
-        _renderHandle.Render(builder => Write(builder, pieces));
-    }
-
-    /// <summary>Puts the visitor's token between the pieces.</summary>
-    private void Write(RenderTreeBuilder builder, string[] pieces)
-    {
-        builder.AddMarkupContent(0, pieces[0]);
-        if (pieces.Length > 1)
-        {
-            var token = Services.GetRequiredService<AntiforgeryStateProvider>().GetAntiforgeryToken()?.Value;
-            foreach (var piece in pieces.Skip(1))
-            {
-                builder.AddContent(1, token);
-                builder.AddMarkupContent(2, piece);
-            }
-        }
+        var html = await Cache.GetOrRender(Of, Part, ChildContent, context);
+        _renderHandle.Render(builder => builder.AddMarkupContent(0, html));
     }
 }

@@ -3,7 +3,6 @@ using System.Runtime.CompilerServices;
 using Interview.Web.Shared.Controls;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.HtmlRendering.Infrastructure;
-using Microsoft.AspNetCore.Components.Rendering;
 using Microsoft.Extensions.Caching.Memory;
 
 namespace Interview.Web.Shared.Fragments;
@@ -17,50 +16,44 @@ internal sealed class FragmentCache(ILoggerFactory loggers)
 
     private readonly MemoryCache _rendered = new(new MemoryCacheOptions { SizeLimit = MaxCharacters });
 
-    /// <summary>Gets a fragment's HTML, split wherever the visitor's antiforgery token belongs.</summary>
+    /// <summary>Gets a fragment's HTML.</summary>
     /// <param name="content">The object that the fragment shows, compared by reference.</param>
     /// <param name="part">A name that distinguishes several fragments of the same object.</param>
     /// <param name="render">Renders the fragment on a cache miss.</param>
     /// <param name="page">The requesting page's services and assets.</param>
-    public ValueTask<string[]> GetOrRender(
-        object content, string part, RenderFragment render, FragmentRenderContext page)
+    public ValueTask<string> GetOrRender(object content, string part, RenderFragment render, FragmentRenderContext page)
     {
         var key = new CacheKey(content, part, VisitorLocale.Culture.Name);
-        if (_rendered.TryGetValue(key, out string[]? html))
+        if (_rendered.TryGetValue(key, out string? html))
         {
-            return new ValueTask<string[]>(html!);
+            return new ValueTask<string>(html!);
         }
 
-        return new ValueTask<string[]>(Add(key, render, page));
+        return new ValueTask<string>(Add(key, render, page));
     }
 
-    private async Task<string[]> Add(CacheKey key, RenderFragment render, FragmentRenderContext page)
+    private async Task<string> Add(CacheKey key, RenderFragment render, FragmentRenderContext page)
     {
         await using var renderer = new Renderer(page, loggers);
         var html = await renderer.Dispatcher.InvokeAsync(async () =>
         {
-            var parameters = ParameterView.FromDictionary(
-                new Dictionary<string, object?>(StringComparer.Ordinal) { [nameof(Root.Content)] = render });
-            var root = renderer.BeginRenderingComponent(typeof(Root), parameters);
+            var parameters = ParameterView.FromDictionary(new Dictionary<string, object?>(StringComparer.Ordinal)
+            {
+                [nameof(CascadingValue<>.Value)] = page,
+                [nameof(CascadingValue<>.IsFixed)] = true,
+                [nameof(CascadingValue<>.ChildContent)] = render,
+            });
+            var root = renderer.BeginRenderingComponent(typeof(CascadingValue<FragmentRenderContext>), parameters);
             await root.QuiescenceTask;
             return root.ToHtmlString();
         });
-        return _rendered.Set(
-            key, html.Split(AntiforgeryPlaceholder.Text), new MemoryCacheEntryOptions { Size = html.Length });
+        return _rendered.Set(key, html, new MemoryCacheEntryOptions { Size = html.Length });
     }
 
     private sealed class Renderer(FragmentRenderContext page, ILoggerFactory loggers)
-        : StaticHtmlRenderer(new FragmentServiceProvider(page.Services), loggers)
+        : StaticHtmlRenderer(page.Services, loggers)
     {
         protected override ResourceAssetCollection Assets => page.Assets;
-    }
-
-    private sealed class Root : ComponentBase
-    {
-        [Parameter, EditorRequired] public required RenderFragment Content { get; set; }
-
-        protected override void BuildRenderTree(RenderTreeBuilder builder) =>
-            builder.AddContent(0, Content);
     }
 
     private sealed class CacheKey(object content, string part, string culture) : IEquatable<CacheKey>

@@ -23,8 +23,6 @@ internal sealed class HostCookie : CookieBuilder
 
     public static HostCookie Visitor => new("interview");
 
-    public static HostCookie Antiforgery => new("interview-form");
-
     public static HostCookie Appearance => new("interview-look");
 
     public static HostCookie KnownBrowser => new("interview-known");

@@ -7,7 +7,7 @@ namespace Interview.Web.Shared.Visitors;
 internal sealed class HostCookieMiddleware(RequestDelegate next, DatabaseIdentity database)
 {
     private static readonly HostCookie[] LastingCookies =
-        [HostCookie.Visitor, HostCookie.Antiforgery, HostCookie.Appearance, HostCookie.KnownBrowser];
+        [HostCookie.Visitor, HostCookie.Appearance, HostCookie.KnownBrowser];
 
     public Task InvokeAsync(HttpContext context)
     {

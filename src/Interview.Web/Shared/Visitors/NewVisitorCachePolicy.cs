@@ -2,19 +2,13 @@ using System.Globalization;
 using Interview.Web.Shared.Content;
 using Interview.Web.Shared.Controls;
 using Interview.Web.Shared.Layout;
-using Microsoft.AspNetCore.Antiforgery;
 using Microsoft.AspNetCore.OutputCaching;
 using Microsoft.Net.Http.Headers;
 
 namespace Interview.Web.Shared.Visitors;
 
-/// <summary>
-/// Caches whole pages for visitors who haven't saved anything yet. A page with a form that posts can't use this
-/// policy: the form's token belongs to one browser.
-/// </summary>
-internal sealed class NewVisitorCachePolicy(
-    LiveContent content, IAnnouncementSource announcements, IAntiforgery antiforgery)
-    : IOutputCachePolicy
+/// <summary>Caches whole pages for visitors who haven't saved anything yet.</summary>
+internal sealed class NewVisitorCachePolicy(LiveContent content, IAnnouncementSource announcements) : IOutputCachePolicy
 {
     public const string Policy = nameof(NewVisitorCachePolicy);
 
@@ -47,23 +41,14 @@ internal sealed class NewVisitorCachePolicy(
     }
 
     /// <inheritdoc/>
-    public ValueTask ServeFromCacheAsync(OutputCacheContext context, CancellationToken cancellation)
-    {
-        // The stored headers have the first visitor's cookie for forms. Each browser gets its own instead.
-        var http = context.HttpContext;
-        http.Response.OnStarting(() =>
-        {
-            http.Response.Headers.SetCookie = default;
-            antiforgery.GetAndStoreTokens(http);
-            return Task.CompletedTask;
-        });
-        return ValueTask.CompletedTask;
-    }
+    public ValueTask ServeFromCacheAsync(OutputCacheContext context, CancellationToken cancellation) =>
+        ValueTask.CompletedTask;
 
     /// <inheritdoc/>
     public ValueTask ServeResponseAsync(OutputCacheContext context, CancellationToken cancellation)
     {
-        if (context.HttpContext.Response.StatusCode != StatusCodes.Status200OK)
+        var response = context.HttpContext.Response;
+        if (response.StatusCode != StatusCodes.Status200OK || response.Headers.SetCookie.Count > 0)
         {
             context.AllowCacheStorage = false;
         }

@@ -50,8 +50,7 @@ internal static class VisitorCookie
     /// <summary>Sets the cookie that identifies a visitor without an account.</summary>
     public static Task WriteVisitorCookie(this HttpContext context, Guid id)
     {
-        // Leave the identity unauthenticated. Antiforgery tokens name only authenticated users, so forms that are
-        // already open stay valid.
+        // The identity stays unauthenticated, because only an account counts as signed in.
         var identity = new ClaimsIdentity([new Claim(ClaimTypes.NameIdentifier, id.ToString())]);
         return context.SignInAsync(new ClaimsPrincipal(identity), new AuthenticationProperties { IsPersistent = true });
     }

@@ -45,6 +45,7 @@ using Interview.Web.Study.Quizzes;
 using Interview.Web.Study.Reminders;
 using Interview.Web.Study.Today;
 using Interview.Web.Study.Topics;
+using Microsoft.AspNetCore.Antiforgery;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Interview.Web.Site.Hosting;
@@ -86,8 +87,11 @@ internal static class AppFeatures
             .AddScoped<CuratorAuthorizer>();
 
     /// <summary>Maps all non-page endpoints.</summary>
-    public static void MapFeatures(this IEndpointRouteBuilder routes)
+    public static void MapFeatures(this IEndpointRouteBuilder app)
     {
+        // The API takes a key instead of a cookie. Everything else has to come from this site's own pages.
+        app.MapTeamApi();
+        var routes = app.MapGroup("").WithMetadata(new RequireAntiforgeryTokenAttribute());
         routes.MapQuizStart();
         routes.MapDrafts();
         routes.MapCode();
@@ -151,6 +155,5 @@ internal static class AppFeatures
         routes.MapAssessmentEndpoints();
         routes.MapTeamReports();
         routes.MapRecords();
-        routes.MapTeamApi();
     }
 }

@@ -59,11 +59,6 @@ internal static class InterviewApp
             .AddSingleton<CircuitLimitMiddleware>()
             .AddFeatures(builder.Configuration)
             .AddWarmup()
-            .AddAntiforgery(antiforgery =>
-            {
-                antiforgery.Cookie = HostCookie.Antiforgery;
-                antiforgery.SuppressXFrameOptionsHeader = true; // the CSP's frame-ancestors controls framing
-            })
             .AddHsts(ConfigureHsts(builder.Configuration))
             .AddResponseCompression(compression => compression.EnableForHttps = true)
             .Configure<ZstandardCompressionProviderOptions>(zstd => zstd.CompressionOptions = new() { Quality = 6 })
@@ -151,8 +146,7 @@ internal static class InterviewApp
     private static void UseFormsAndJson(WebApplication app)
     {
         app.UseMiddleware<JsonCharsetMiddleware>();
-        app.UseAntiforgery();
-        app.UseMiddleware<FormTokenMiddleware>();
+        app.UseMiddleware<FormGuardMiddleware>();
         app.UseMiddleware<DraftCleanupMiddleware>();
         app.UseMiddleware<MissingFormMiddleware>();
     }

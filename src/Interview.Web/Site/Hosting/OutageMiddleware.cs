@@ -82,9 +82,14 @@ internal sealed partial class OutageMiddleware(
         context.Response.Clear();
         context.Request.Headers.Cookie = default;
         context.User = new ClaimsPrincipal(new ClaimsIdentity());
-        context.Items.Clear();
 
-        // A new antiforgery cookie would invalidate the forms in the browser's other tabs.
+        // ASP.NET Core notes here which of its middleware has run, and refuses to render a page without those notes.
+        foreach (var key in context.Items.Keys.Where(key => key is not (string and ['_', '_', ..])).ToList())
+        {
+            context.Items.Remove(key);
+        }
+
+        // The browser's cookies belong to someone whom this response doesn't know, so it must not change them.
         context.Response.OnStarting(() =>
         {
             context.Response.Headers.Remove("Set-Cookie");

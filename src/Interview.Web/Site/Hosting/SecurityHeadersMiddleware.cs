@@ -51,14 +51,12 @@ internal sealed class SecurityHeadersMiddleware(RequestDelegate next)
                 _ => IsHtml(context.Response) ? PagePolicy : Policy,
             };
             headers.XContentTypeOptions = "nosniff";
-            headers["Referrer-Policy"] = "no-referrer";
+
+            // With "no-referrer", browsers would also hide a form's origin, their only proof over plain HTTP.
+            headers["Referrer-Policy"] = "same-origin";
             headers["Permissions-Policy"] = "camera=(), geolocation=(), microphone=(self)";
             SetEnhancedNavigation(headers, hasOwnPolicy: usesMudBlazor || frameRole is not null);
-            if (context.Request.Path.StartsWithSegments(ApiEndpoints.BasePath, StringComparison.OrdinalIgnoreCase))
-            {
-                headers.CacheControl = "no-store"; // names, scores, and personal links
-            }
-
+            SetCaching(context);
             if (IsScriptOrFont(context))
             {
                 headers.AccessControlAllowOrigin = "*"; // a sandboxed frame has no origin, and loads these with CORS
@@ -67,6 +65,16 @@ internal sealed class SecurityHeadersMiddleware(RequestDelegate next)
             return Task.CompletedTask;
         }, context);
         return next(context);
+    }
+
+    /// <summary>Pages and the API's responses can have names, scores, and personal links.</summary>
+    private static void SetCaching(HttpContext context)
+    {
+        var isApi = context.Request.Path.StartsWithSegments(ApiEndpoints.BasePath, StringComparison.OrdinalIgnoreCase);
+        if (isApi || (IsHtml(context.Response) && context.Response.Headers.CacheControl.Count == 0))
+        {
+            context.Response.Headers.CacheControl = "no-store";
+        }
     }
 
     private static void SetEnhancedNavigation(IHeaderDictionary headers, bool hasOwnPolicy)

@@ -34,7 +34,7 @@ internal static class InterviewDayEndpoints
     /// <summary>
     /// Asks the questions answered correctly most often and never missed. It doesn't reschedule reviews.
     /// </summary>
-    private static Task<IResult> StartWarmUp([FromForm] string? _, DayNavigator navigator, HttpContext context) =>
+    private static Task<IResult> StartWarmUp(DayNavigator navigator, HttpContext context) =>
         context.RunWithDay(day => navigator.StartSession(day, "A last review", PickWarmUpQuestions(day), Wish.Cram));
 
     private static IEnumerable<string> PickWarmUpQuestions(DailyPlan day) => day.Learner.Answers.Questions

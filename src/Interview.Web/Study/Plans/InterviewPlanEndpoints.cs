@@ -43,7 +43,7 @@ internal sealed class InterviewPlanEndpoints(
             [FromForm] string? date,
             [FromForm] string? level,
             [FromForm] string? minutes,
-            [FromForm] FormValue[] week,
+            [FromForm] string[] week,
             [FromForm] string? preset,
             [FromForm] string? round,
             InterviewPlanEndpoints actions,
@@ -55,7 +55,6 @@ internal sealed class InterviewPlanEndpoints(
             [FromForm] string? date, [FromForm] string? off, InterviewPlanEndpoints actions, HttpContext context) =>
             context.RunWithDay(day => actions.SetDayOff(day, date, off == "yes")));
         routes.MapPost($"{Url}/stop", (
-            [FromForm] string? _,
             InterviewPlanEndpoints actions,
             HttpContext context) => context.RunWithDay(actions.Stop));
     }
@@ -96,12 +95,12 @@ internal sealed class InterviewPlanEndpoints(
     }
 
     /// <summary>Combines the selected weekdays. If none is selected, every day is a study day.</summary>
-    private static Weekdays ParseWeek(FormValue[] weekdays)
+    private static Weekdays ParseWeek(string[] weekdays)
     {
         var week = Weekdays.None;
-        foreach (var formValue in weekdays)
+        foreach (var name in weekdays)
         {
-            if (Enum.TryParse<Weekdays>(formValue.Text, out var weekday))
+            if (Enum.TryParse<Weekdays>(name, out var weekday))
             {
                 week |= weekday & Weekdays.All;
             }
@@ -112,7 +111,7 @@ internal sealed class InterviewPlanEndpoints(
 
     /// <summary>Starts or updates a plan from the next interview date, level, daily minutes, and weekdays.</summary>
     private async Task<IResult> Start(
-        string? date, string? level, string? minutes, FormValue[] weekdays, string? slug, string? round,
+        string? date, string? level, string? minutes, string[] weekdays, string? slug, string? round,
         HttpContext context)
     {
         var dailyMinutes = minutes is null ? Goal.UsualDay : FormText.ParseInt(minutes) ?? 0;

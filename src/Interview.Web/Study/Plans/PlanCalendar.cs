@@ -5,7 +5,6 @@ using Ical.Net.Serialization;
 using Interview.Data.Plans;
 using Interview.Practice.Coaching;
 using Interview.Web.Study.Today;
-using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Study.Plans;
 
@@ -23,7 +22,7 @@ internal static class PlanCalendar
         routes.MapPost(RenewUrl, RenewKey);
     }
 
-    private static Task<IResult> RenewKey([FromForm] string? _, PlanCalendars calendars, HttpContext context) =>
+    private static Task<IResult> RenewKey(PlanCalendars calendars, HttpContext context) =>
         context.RunWithDay(async day =>
         {
             await calendars.Renew(day.User);

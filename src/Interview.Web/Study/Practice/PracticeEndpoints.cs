@@ -54,7 +54,7 @@ internal static class PracticeEndpoints
 
     /// <summary>Starts a session that takes turns between some topics, as each topic's own list would ask it.</summary>
     private static async Task<IResult> StartOnTopics(
-        [FromForm] FormValue[] topic,
+        [FromForm] string[] topic,
         QuestionBank bank,
         QuestionListReader lists,
         VisitorProgress progress,
@@ -64,7 +64,7 @@ internal static class PracticeEndpoints
         HttpContext context)
     {
         var slugs = bank.Topics.Select(known => known.Slug)
-            .Intersect(topic.Select(formValue => formValue.Text), StringComparer.Ordinal);
+            .Intersect(topic, StringComparer.Ordinal);
         List<(int Index, Question Item)> ranked = [];
         foreach (var slug in slugs)
         {
@@ -94,8 +94,8 @@ internal static class PracticeEndpoints
     }
 
     private static async Task<IResult> Start(
-        [FromForm(Name = "module")] FormValue[] subject,
-        [FromForm] FormValue[] kind,
+        [FromForm(Name = "module")] string[] subject,
+        [FromForm] string[] kind,
         [FromForm] string? wish,
         [FromForm] string? length,
         [FromForm(Name = "certainty")] string? confidence,
@@ -107,8 +107,8 @@ internal static class PracticeEndpoints
             await picker.ListQuestions(context.User.GetVisitorId()),
             wish,
             FormText.ParseInt(length) ?? DefaultLength,
-            subject.Select(formValue => formValue.Text),
-            kind.Select(formValue => formValue.Text));
+            subject,
+            kind);
         var areSubjectsUnknown = subject.Length > 0 && options.Subjects.IsEmpty;
         var areKindsUnknown = kind.Length > 0 && options.Kinds.IsEmpty;
         if (areSubjectsUnknown || areKindsUnknown)

@@ -15,7 +15,7 @@ internal sealed class UnsubscribeEndpoints(IDataProtectionProvider protection, R
     private readonly IDataProtector _protector = protection.CreateProtector("emails about reviews");
 
     /// <summary>
-    /// Maps the unsubscribe endpoint. The key authenticates it, because email clients have no antiforgery token.
+    /// Maps the unsubscribe endpoint. The key authenticates it, because an email client is another site.
     /// </summary>
     public static void Map(IEndpointRouteBuilder routes) => routes
         .MapPost(

@@ -109,10 +109,10 @@ internal static class TodayEndpoints
         });
 
     /// <summary>Opens the next thing to do, beyond today's list.</summary>
-    private static async Task<IResult> StudyAhead([FromForm] string? _, VisitorTopics topics) =>
+    private static async Task<IResult> StudyAhead(VisitorTopics topics) =>
         TypedResults.LocalRedirect((await topics.ListNext()).FirstOrDefault()?.Move.Url ?? "/practice");
 
-    private static Task<IResult> DismissNotice([FromForm] string? _, SavedItemStore savedItems, HttpContext context) =>
+    private static Task<IResult> DismissNotice(SavedItemStore savedItems, HttpContext context) =>
         context.RunWithDay(async day =>
         {
             await savedItems.MarkRead(day.User, [StandingNotice.Item]);
@@ -121,7 +121,7 @@ internal static class TodayEndpoints
 
     /// <summary>Sets topics aside, or restores them.</summary>
     private static Task<IResult> UpdateTopics(
-        [FromForm] FormValue[] topic,
+        [FromForm] string[] topic,
         [FromForm] string? change,
         [FromForm] string? returnUrl,
         PlanLogWriter planLog,
@@ -129,7 +129,7 @@ internal static class TodayEndpoints
         HttpContext context) =>
         context.RunWithDay(async day =>
         {
-            var topics = topic.Select(value => value.Text).Where(slug => bank.FindTopic(slug) is not null).ToList();
+            var topics = topic.Where(slug => bank.FindTopic(slug) is not null).ToList();
             await ApplyTopicChange(day, change, topics, planLog);
             return LocalUrl.GetOrDefault(returnUrl, "/");
         });

@@ -88,11 +88,9 @@ public sealed class AssessmentPageTests(SmallApp app) : IClassFixture<SmallApp>
     {
         var link = await Link();
         await _browser.StartQuiz("first"); // from now on, this browser is known
-        var token = (await _browser.Page(link)).QuerySelector($"{Form} [name=__RequestVerificationToken]")!;
         var before = await app.Count("sessions");
 
-        var answers = await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => _browser.Post(
-            $"{link}/start", ("__RequestVerificationToken", token.GetAttribute("value")!))));
+        var answers = await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => _browser.Post($"{link}/start")));
 
         Assert.All(answers, answer => Assert.Equal(link, answer.Target()));
         Assert.Equal(before + 1, await app.Count("sessions"));

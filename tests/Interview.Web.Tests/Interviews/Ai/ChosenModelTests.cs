@@ -94,14 +94,12 @@ public sealed class ChosenModelTests : IAsyncDisposable
         await Connect(_server.Address, Key);
         await Press("choose", ("model", "small"));
         _browser.DefaultRequestHeaders.Add("Cookie", _cookies.GetCookieHeader(_browser.BaseAddress!));
-        var token = (await _browser.Page("/settings")).QuerySelector("#ai [name=__RequestVerificationToken]")!;
         _browser.DefaultRequestHeaders.Add(header, value);
 
         using var changed = await _browser.Post(
             "/settings",
             ("_handler", "ai"),
-            ("act", "disconnect"),
-            ("__RequestVerificationToken", token.GetAttribute("value")!));
+            ("act", "disconnect"));
 
         Assert.Null((await _browser.Page("/settings")).QuerySelector("#ai"));
         Assert.Equal((null, 1), (await FindModel(), await _app.Count("chosen_models")));

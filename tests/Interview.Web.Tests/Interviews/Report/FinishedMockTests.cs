@@ -119,7 +119,7 @@ public sealed class FinishedMockTests : IAsyncDisposable
     [Fact]
     public async Task A_coding_mock_keeps_its_exercise_and_its_final_code()
     {
-        using var started = await _browser.Send("/mock/code/start");
+        using var started = await _browser.Post("/mock/code/start");
         var room = started.Target()!;
         await Post($"{room}/papers/Code", ("text", "in_time = 1"));
         await Post($"{room}/act", ("act", "end"));
@@ -154,7 +154,7 @@ public sealed class FinishedMockTests : IAsyncDisposable
 
     private async Task Post(string url, params (string Name, string Value)[] fields)
     {
-        using var response = await _browser.Send(url, fields);
+        using var response = await _browser.Post(url, fields);
         Assert.InRange((int)response.StatusCode, 200, 399);
     }
 

@@ -20,7 +20,7 @@ public sealed class FriendReportTests(App app)
         var room = await _candidate.StartWith(_friend);
         await _friend.Act(room, "mark", ("place", "0.0"), ("mark", "met"));
 
-        using var ended = await _candidate.Send($"{room}/act", ("act", "end"));
+        using var ended = await _candidate.Post($"{room}/act", ("act", "end"));
 
         var report = await _candidate.Page($"{room}/report");
         Assert.Equal("1 of 15 points", report.Read("h1"));
@@ -35,7 +35,7 @@ public sealed class FriendReportTests(App app)
     {
         var room = await FinishWithOnePoint();
 
-        using var graded = await _candidate.Send($"{room}/mark", ("point", "0.1"), ("mark", "met"));
+        using var graded = await _candidate.Post($"{room}/mark", ("point", "0.1"), ("mark", "met"));
 
         var shared = await app.CreateClient().Page(await Share(room));
         Assert.Equal("1 of 15 points", (await _candidate.Page($"{room}/report")).Read("h1"));
@@ -52,9 +52,9 @@ public sealed class FriendReportTests(App app)
     {
         const string Score = "1 of 15 points, self-assessed";
         var room = await _candidate.StartWith(_friend);
-        using var ended = await _friend.Send($"{room}/act", ("act", "end"));
+        using var ended = await _friend.Post($"{room}/act", ("act", "end"));
 
-        using var graded = await _candidate.Send($"{room}/mark", ("point", "0.1"), ("mark", "met"));
+        using var graded = await _candidate.Post($"{room}/mark", ("point", "0.1"), ("mark", "met"));
 
         Assert.Equal(Score, (await _candidate.Page($"{room}/report")).Read("h1"));
         Assert.Equal(Score, (await app.CreateClient().Page(await Share(room))).Read("h1"));
@@ -88,7 +88,7 @@ public sealed class FriendReportTests(App app)
         var item = (await _candidate.Page("/")).QuerySelector($".day [value^='StillOpen:'][value*='{mock}']");
 
         Assert.NotNull(item);
-        using var opened = await _candidate.Send("/today/open", ("item", item.GetAttribute("value")!));
+        using var opened = await _candidate.Post("/today/open", ("item", item.GetAttribute("value")!));
         Assert.NotNull((await _candidate.Page(opened.Target()!)).QuerySelector(".question-page"));
     }
 
@@ -99,7 +99,7 @@ public sealed class FriendReportTests(App app)
         await _friend.Act(room, "mark", ("place", "0.0"), ("mark", "met"));
         await _friend.Act(room, "mark", ("place", "0.0"), ("mark", "open"));
 
-        using var ended = await _friend.Send($"{room}/act", ("act", "end"));
+        using var ended = await _friend.Post($"{room}/act", ("act", "end"));
 
         Assert.Equal("Not graded yet", (await _candidate.Page($"{room}/report")).Read("h1"));
         Assert.Contains("Not scored", await ReadProgress(), StringComparison.Ordinal);
@@ -111,12 +111,12 @@ public sealed class FriendReportTests(App app)
         const string Quotations = ".conversation .typed, .points, .more, .run > dd:not(.fix)";
         const string WideDrawing = """{"boxes":[{"id":"b1","x":0,"y":0,"w":900,"h":66,"text":"API"}]}""";
         var room = await _candidate.StartWith(_friend);
-        using var drawn = await _candidate.Send($"{room}/papers/Board", ("text", WideDrawing));
+        using var drawn = await _candidate.Post($"{room}/papers/Board", ("text", WideDrawing));
         await _candidate.Act(room, "say", ("text", "How many keys?"));
         await _friend.Act(room, "answer", ("place", "4.1"));
         await _candidate.Act(room, "option", ("place", "4.1"), ("option", "None of these"));
         await _friend.Act(room, "mark", ("place", "0.0"), ("mark", "met"));
-        using var ended = await _friend.Send($"{room}/act", ("act", "end"));
+        using var ended = await _friend.Post($"{room}/act", ("act", "end"));
 
         var page = await app.CreateClient().Page(await Share(room));
 
@@ -133,13 +133,13 @@ public sealed class FriendReportTests(App app)
         using var joined = await _friend.Submit(await _candidate.Invitation(room), "main form");
         await _friend.Act(room, "start");
         await _friend.Act(room, "mark", ("place", "0.0"), ("mark", "met"));
-        using var ended = await _friend.Send($"{room}/act", ("act", "end"));
+        using var ended = await _friend.Post($"{room}/act", ("act", "end"));
         return room;
     }
 
     private async Task<string> Share(string room)
     {
-        using var shared = await _candidate.Send($"{room}/share", ("shared", "on"));
+        using var shared = await _candidate.Post($"{room}/share", ("shared", "on"));
         var field = (await _candidate.Page($"{room}/report")).QuerySelector("#report-address")!;
         return new Uri(field.GetAttribute("value")!).AbsolutePath;
     }

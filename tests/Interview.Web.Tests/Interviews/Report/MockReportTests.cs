@@ -113,13 +113,11 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
         var stranger = app.CreateClient();
         await stranger.Page(report, HttpStatusCode.NotFound);
 
-        var own = await Start("", stranger);
-        var token = (await stranger.Page($"/mock/sessions/{own}")).QuerySelector("[name=__RequestVerificationToken]")!;
+        await Start("", stranger);
         foreach (var form in new[] { "mark", "share", "delete" })
         {
             using var refused = await stranger.Post(
                 report.Replace("report", form, StringComparison.Ordinal),
-                (token.GetAttribute("name")!, token.GetAttribute("value")!),
                 ("point", "0.0"),
                 ("mark", "met"),
                 ("shared", "on"));

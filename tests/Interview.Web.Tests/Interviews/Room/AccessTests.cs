@@ -41,7 +41,7 @@ public sealed class AccessTests(App app)
         var room = await _owner.StartMock();
         await _other.StartMock();
 
-        using var refused = await _other.Send(room + part, ("act", "end"), ("text", "Not mine"));
+        using var refused = await _other.Post(room + part, ("act", "end"), ("text", "Not mine"));
 
         Assert.Equal(HttpStatusCode.NotFound, refused.StatusCode);
         var page = await _owner.Page(room);
@@ -80,8 +80,8 @@ public sealed class AccessTests(App app)
     {
         var room = await _owner.StartWith(_other);
 
-        using var step = await _owner.Send($"{room}/step", ("act", "end"));
-        using var act = await _owner.Send($"{await _owner.StartMock()}/act", ("act", "end"));
+        using var step = await _owner.Post($"{room}/step", ("act", "end"));
+        using var act = await _owner.Post($"{await _owner.StartMock()}/act", ("act", "end"));
 
         Assert.Equal((HttpStatusCode.NotFound, HttpStatusCode.Conflict), (step.StatusCode, act.StatusCode));
         Assert.NotNull((await _owner.Act(room, "continue")).QuerySelector("mock-room"));
@@ -95,8 +95,8 @@ public sealed class AccessTests(App app)
         await _owner.Act(room, "start");
 
         var early = await _other.Page($"{room}/report", HttpStatusCode.Redirect);
-        using var share = await _other.Send($"{room}/share", ("shared", "on"));
-        using var ended = await _owner.Send($"{room}/act", ("act", "end"));
+        using var share = await _other.Post($"{room}/share", ("shared", "on"));
+        using var ended = await _owner.Post($"{room}/act", ("act", "end"));
 
         Assert.Null(early.QuerySelector(".mock-report"));
         Assert.Equal(HttpStatusCode.NotFound, share.StatusCode);
@@ -121,7 +121,7 @@ public sealed class AccessTests(App app)
         var room = await _owner.StartMock(("partner", "interviewer"));
         using var joined = await _other.Submit(await _owner.Invitation(room), "main form");
         Assert.Equal(room, joined.Target());
-        using var refused = await _other.Send($"{room}/act", ("act", "start"));
+        using var refused = await _other.Post($"{room}/act", ("act", "start"));
         Assert.Equal(HttpStatusCode.Conflict, refused.StatusCode);
 
         var asking = (await _owner.Act(room, "start")).Body!.TextContent;

@@ -18,7 +18,7 @@ public sealed class InputTests(App app)
         var room = await _browser.StartWith(_partner);
 
         await _browser.Act(room, "say", ("text", Words));
-        using var written = await _browser.Send($"{room}/papers/Notes", ("text", Words), ("number", "0"));
+        using var written = await _browser.Post($"{room}/papers/Notes", ("text", Words), ("number", "0"));
 
         var page = await _browser.Page(room);
         Assert.Contains(page.QuerySelectorAll("#lines .typed"), line => line.TextContent == Words);
@@ -33,7 +33,7 @@ public sealed class InputTests(App app)
     {
         var room = await _browser.StartWith(_partner);
 
-        using var answer = await _browser.Send($"{room}/act", ("act", "say"), ("text", new string('x', length)));
+        using var answer = await _browser.Post($"{room}/act", ("act", "say"), ("text", new string('x', length)));
 
         Assert.Equal(status, answer.StatusCode);
     }
@@ -46,7 +46,7 @@ public sealed class InputTests(App app)
         var room = await _browser.StartWith(_partner);
         var text = new string('x', MockSessions.MaxMessageLength + 1);
 
-        using var answer = await _browser.Send($"{room}/act", ("act", act), ("text", text));
+        using var answer = await _browser.Post($"{room}/act", ("act", act), ("text", text));
 
         Assert.Equal(HttpStatusCode.Conflict, answer.StatusCode);
         Assert.Equal(message, await answer.Content.ReadAsStringAsync(TestContext.Current.CancellationToken));
@@ -59,7 +59,7 @@ public sealed class InputTests(App app)
         var text = new string('x', MockSessions.MaxMessageLength + 1);
         _browser.DefaultRequestHeaders.Add("Sec-Fetch-Mode", "navigate");
 
-        using var answer = await _browser.Send($"{room}/act", ("act", "say"), ("text", text));
+        using var answer = await _browser.Post($"{room}/act", ("act", "say"), ("text", text));
 
         Assert.Equal(text, (await answer.Page()).QuerySelector("main textarea")?.TextContent);
     }
@@ -83,7 +83,7 @@ public sealed class InputTests(App app)
     {
         var room = await _browser.StartWith(_partner);
 
-        using var answer = await _browser.Send(
+        using var answer = await _browser.Post(
             $"{room}/papers/Notes", ("text", new string('x', length)), ("number", "0"));
 
         Assert.Equal(status, answer.StatusCode);
@@ -97,7 +97,7 @@ public sealed class InputTests(App app)
     {
         var room = await _browser.StartWith(_partner);
 
-        using var answer = await _browser.Send($"{room}/papers/{paper}", ("text", "Mine"), ("number", "0"));
+        using var answer = await _browser.Post($"{room}/papers/{paper}", ("text", "Mine"), ("number", "0"));
 
         Assert.False(answer.IsSuccessStatusCode, $"{answer.StatusCode}");
     }
@@ -117,8 +117,8 @@ public sealed class InputTests(App app)
         var room = await _browser.StartWith(_partner);
         var before = (await _browser.Page(room)).QuerySelector("#lines")!.TextContent;
 
-        using var answer = await _browser.Send($"{room}/act", ("act", act), (name, value));
-        using var partners = await _partner.Send($"{room}/act", ("act", act), (name, value));
+        using var answer = await _browser.Post($"{room}/act", ("act", act), (name, value));
+        using var partners = await _partner.Post($"{room}/act", ("act", act), (name, value));
 
         Assert.All([answer, partners], refused => Assert.Equal(HttpStatusCode.Conflict, refused.StatusCode));
         Assert.Equal(before, (await _browser.Page(room)).QuerySelector("#lines")!.TextContent);

@@ -29,20 +29,11 @@ internal static class Rehearsal
         return room;
     }
 
-    /// <summary>Posts a form with a valid antiforgery token to any URL.</summary>
-    public static async Task<HttpResponseMessage> Send(
-        this HttpClient browser, string address, params (string Name, string Value)[] fields)
-    {
-        var token = (await browser.Page(SetupUrl)).QuerySelector("main [name=__RequestVerificationToken]")!;
-        return await browser.Post(
-            address, [(token.GetAttribute("name")!, token.GetAttribute("value")!), .. fields]);
-    }
-
     /// <summary>Submits a room action and returns the updated page.</summary>
     public static async Task<IHtmlDocument> Act(
         this HttpClient browser, string room, string act, params (string Name, string Value)[] fields)
     {
-        using var answer = await browser.Send($"{room}/act", [("act", act), .. fields]);
+        using var answer = await browser.Post($"{room}/act", [("act", act), .. fields]);
         Assert.Equal(room, answer.Target());
         return await browser.Page(room);
     }

@@ -39,7 +39,7 @@ public sealed class RoomTests(App app)
     [Fact]
     public async Task An_interview_that_the_bank_does_not_have_is_not_started()
     {
-        using var answer = await _browser.Send("/mock/start", ("mock", "none"));
+        using var answer = await _browser.Post("/mock/start", ("mock", "none"));
 
         Assert.Equal(HttpStatusCode.NotFound, answer.StatusCode);
     }

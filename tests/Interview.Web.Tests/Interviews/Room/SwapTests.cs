@@ -83,7 +83,7 @@ public sealed class SwapTests(App app)
     private async Task<string> FinishSession()
     {
         var room = await _candidate.StartWith(_interviewer);
-        using var ended = await _interviewer.Send($"{room}/act", ("act", "end"));
+        using var ended = await _interviewer.Post($"{room}/act", ("act", "end"));
         return room;
     }
 }

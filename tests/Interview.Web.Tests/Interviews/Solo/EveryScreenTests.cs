@@ -29,7 +29,7 @@ public sealed class EveryScreenTests(App app)
         var room = await _browser.StartSolo(mock, mode);
         var solo = await app.LoadSolo(room);
         var total = solo.Score.Total;
-        using var drawn = await _browser.Send($"{room}/papers/Board", ("text", candidate.Draw(solo.MockState.Mock)));
+        using var drawn = await _browser.Post($"{room}/papers/Board", ("text", candidate.Draw(solo.MockState.Mock)));
         var page = await _browser.Page(room);
 
         while (solo.Current is { } state)

@@ -63,7 +63,7 @@ internal static class SoloBrowsing
     public static async Task Draw(this HttpClient browser, string room, string chain)
     {
         var drawing = BoardWriter.Write([chain], answer: null);
-        using var saved = await browser.Send($"{room}/papers/Board", ("text", drawing));
+        using var saved = await browser.Post($"{room}/papers/Board", ("text", drawing));
         saved.EnsureSuccessStatusCode();
     }
 }

@@ -52,16 +52,14 @@ public sealed class SoloStepTests(App app)
     [InlineData("no idea", "")]
     public async Task An_estimate_is_graded_by_its_text_as_its_preview_reads_it(string text, string preview)
     {
-        const string Token = "__RequestVerificationToken";
         var cancel = TestContext.Current.CancellationToken;
         var page = await _browser.SkipTo(await _browser.StartSolo("ride-matching"), "estimate-1");
         var fields = page.QuerySelectorAll("estimate-field");
         var rides = fields.Single(field => field.TextContent.Contains("Rides", StringComparison.Ordinal));
         var texts = fields.Select(field => ("text", field == rides ? text : ""));
-        var token = (Token, page.QuerySelector($"[name={Token}]")!.GetAttribute("value")!);
 
         using var previewed = await _browser.Post(
-            "/mock/calculator/estimate", token, ("text", text), ("unit", rides.GetAttribute("data-unit")!));
+            "/mock/calculator/estimate", ("text", text), ("unit", rides.GetAttribute("data-unit")!));
         page = await _browser.Step(page, "answer", [.. texts, .. fields.Select(_ => ("calculated", "231"))]);
 
         Assert.Equal(preview, await previewed.Content.ReadFromJsonAsync<string>(cancel));
@@ -138,7 +136,7 @@ public sealed class SoloStepTests(App app)
     {
         const string Words = "</textarea><q>Why</q>";
         var room = await _browser.StartSolo();
-        using var notes = await _browser.Send($"{room}/papers/Notes", ("text", Words));
+        using var notes = await _browser.Post($"{room}/papers/Notes", ("text", Words));
         await _browser.Draw(room, $"API -> {Words}");
 
         var asked = await _browser.Step(room, "answer", ("text", Words));
@@ -159,7 +157,7 @@ public sealed class SoloStepTests(App app)
         Assert.Equal("What do you need to know?", (await _browser.Page($"{room}?step=fix-1")).Read("h1"));
         Assert.Equal("What do you need to know?", (await _browser.Page($"{room}?step=compare-1")).Read("h1"));
         await _browser.Page($"{room}/report", HttpStatusCode.Redirect);
-        using var shared = await _browser.Send($"{room}/share", ("shared", "on"));
+        using var shared = await _browser.Post($"{room}/share", ("shared", "on"));
         Assert.Equal(HttpStatusCode.NotFound, shared.StatusCode);
 
         await _browser.Step(room, "end");

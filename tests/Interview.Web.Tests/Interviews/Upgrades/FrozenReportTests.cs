@@ -76,7 +76,7 @@ public sealed class FrozenReportTests(App app) : IClassFixture<App>
         await Upgrade();
 
         using var opened = await _candidate.GetAsync(new Uri(room, UriKind.Relative), Cancel);
-        using var marked = await _candidate.Send($"{room}/mark", ("point", "2.0"), ("mark", "met"));
+        using var marked = await _candidate.Post($"{room}/mark", ("point", "2.0"), ("mark", "met"));
         using var deleted = await _candidate.Submit($"{room}/report", "form[action$='/delete']");
 
         Assert.EndsWith($"{room}/report", opened.Headers.Location!.OriginalString, StringComparison.Ordinal);

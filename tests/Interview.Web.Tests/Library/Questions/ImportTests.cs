@@ -54,9 +54,7 @@ public sealed class ImportTests(SmallApp app)
 
         async Task<HttpResponseMessage> Preview(HttpClient browser, string body)
         {
-            var token = (await browser.Page("/practice")).QuerySelector("[name=__RequestVerificationToken]")!;
-            return await browser.Post(
-                address, (token.GetAttribute("name")!, token.GetAttribute("value")!), ("title", "New"), ("body", body));
+            return await browser.Post(address, ("title", "New"), ("body", body));
         }
     }
 

@@ -156,8 +156,6 @@ public sealed class OperatingPageTests : IAsyncDisposable
         var other = _app.CreateClient();
         await other.Register();
         var unconfirmed = await _app.SignUp();
-        var token = (await other.Page("/account/password"))
-            .QuerySelector("input[name=__RequestVerificationToken]")!.GetAttribute("value")!;
 
         foreach (var browser in new[] { _app.CreateClient(), other, unconfirmed })
         {
@@ -167,7 +165,7 @@ public sealed class OperatingPageTests : IAsyncDisposable
 
         using var refused = await other.Post(
             Page,
-            [("_handler", "announcement"), ("__RequestVerificationToken", token), ("message", "A"), ("end", Tomorrow)]);
+            [("_handler", "announcement"), ("message", "A"), ("end", Tomorrow)]);
         Assert.Equal((false, 0), (refused.IsSuccessStatusCode, await _app.Count("announcements")));
     }
 

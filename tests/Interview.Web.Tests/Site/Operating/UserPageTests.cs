@@ -65,10 +65,8 @@ public sealed class UserPageTests(App app) : IClassFixture<App>
     {
         var (_, page) = await Meet();
         var shown = await _operator.Page(page);
-        var token = shown.QuerySelector("[name=__RequestVerificationToken]")!.GetAttribute("value")!;
 
-        using var made = await _operator.Post(
-            $"{page}/act", ("__RequestVerificationToken", token), ("act", "MakeOperator"));
+        using var made = await _operator.Post($"{page}/act", ("act", "MakeOperator"));
 
         Assert.Null(shown.QuerySelector("[value=MakeOperator]"));
         await _user.Page(List, HttpStatusCode.NotFound);
@@ -131,9 +129,7 @@ public sealed class UserPageTests(App app) : IClassFixture<App>
             await _user.Page(address, HttpStatusCode.NotFound);
         }
 
-        var token = (await _user.Page("/account")).QuerySelector("[name=__RequestVerificationToken]")!;
-        using var own = await _user.Post(
-            $"{page}/act", ("__RequestVerificationToken", token.GetAttribute("value")!), ("act", "MakeOperator"));
+        using var own = await _user.Post($"{page}/act", ("act", "MakeOperator"));
         app.Clock.Offset += TimeSpan.FromMinutes(16);
         using var late = await Press(page, UserAction.MakeOperator);
 

@@ -64,9 +64,10 @@ public sealed class ChallengeProgressTests(App app)
     }
 
     [Fact]
-    public async Task A_post_without_the_antiforgery_token_is_rejected()
+    public async Task A_post_from_another_site_is_rejected()
     {
-        using var response = await _browser.Post("/challenges/quorum", ("settings", Challenge.Solution.Query));
+        using var response = await _browser.PostFromAnotherSite(
+            "/challenges/quorum", ("settings", Challenge.Solution.Query));
 
         Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
     }

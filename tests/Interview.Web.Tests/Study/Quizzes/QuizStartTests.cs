@@ -122,13 +122,13 @@ public sealed class QuizStartTests(App app)
     }
 
     [Fact]
-    public async Task A_form_without_our_token_starts_nothing()
+    public async Task A_form_of_another_site_starts_nothing()
     {
         var browser = app.CreateClient();
         await browser.Page(Quiz);
         var (users, sessions) = (await app.Count("users"), await app.Count("sessions"));
 
-        using var answer = await browser.Post($"{Quiz}/start", ("mode", "practice"));
+        using var answer = await browser.PostFromAnotherSite($"{Quiz}/start", ("mode", "practice"));
 
         Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
         Assert.Equal((users, sessions), (await app.Count("users"), await app.Count("sessions")));

@@ -18,7 +18,6 @@ internal static class PartnerQueueEndpoints
 
     public static void MapPartnerQueue(this IEndpointRouteBuilder routes)
     {
-        // Each handler's unused form parameter makes ASP.NET Core require an antiforgery token.
         routes.MapPost($"{Url}/pulse", HandleHeartbeat);
         routes.MapPost($"{Url}/leave", Leave);
         routes.MapPost($"{Url}/app", StartWithApp);
@@ -42,7 +41,7 @@ internal static class PartnerQueueEndpoints
 
     /// <summary>Keeps the user in the queue. The wait counts from <c>since</c>, when the page was opened.</summary>
     private static async Task<IResult> HandleHeartbeat(
-        [FromQuery] string? since, [FromForm] string? _, PartnerQueue queue, TimeProvider time, HttpContext context)
+        [FromQuery] string? since, PartnerQueue queue, TimeProvider time, HttpContext context)
     {
         if (context.User.GetVisitorId() is not { } user)
         {
@@ -84,7 +83,7 @@ internal static class PartnerQueueEndpoints
         _ => "We're looking at all levels.",
     };
 
-    private static async Task<IResult> Leave([FromForm] string? _, PartnerQueue queue, HttpContext context)
+    private static async Task<IResult> Leave(PartnerQueue queue, HttpContext context)
     {
         if (context.User.GetVisitorId() is { } user)
         {
@@ -98,7 +97,6 @@ internal static class PartnerQueueEndpoints
     /// Starts a session with the built-in interviewer. The user stays queued and is notified when a partner arrives.
     /// </summary>
     private static async Task<IResult> StartWithApp(
-        [FromForm] string? _,
         PartnerProfiles profiles,
         MockSessions sessions,
         MockSummaries summaries,

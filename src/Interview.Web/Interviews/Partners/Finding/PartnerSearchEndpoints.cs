@@ -32,7 +32,7 @@ internal static class PartnerSearchEndpoints
 
     /// <summary>Saves the hours, then acts on the button's value: look, stop, or an offer's key.</summary>
     private static async Task<IResult> SaveAvailability(
-        [FromForm] FormValue[] hours,
+        [FromForm] string[] hours,
         [FromForm] string? zone,
         [FromForm] string? act,
         PartnerProfiles profiles,
@@ -44,7 +44,7 @@ internal static class PartnerSearchEndpoints
             return TypedResults.LocalRedirect(HomeUrl);
         }
 
-        var marked = MarkedHours.Parse(hours.Select(hour => hour.Text));
+        var marked = MarkedHours.Parse(hours);
         var outcome = await profiles.SetAvailability(user, [.. marked], zone ?? "");
         if (outcome != MatchOutcome.Succeeded)
         {
@@ -86,9 +86,8 @@ internal static class PartnerSearchEndpoints
         return (start.Value, level.Value);
     }
 
-    // The unused form parameter makes ASP.NET Core require an antiforgery token.
     private static async Task<IResult> RotateCalendarKey(
-        [FromForm] string? _, PartnerProfiles profiles, HttpContext context)
+        PartnerProfiles profiles, HttpContext context)
     {
         if (context.User.GetVisitorId() is { } user)
         {

@@ -99,8 +99,7 @@ internal static class MatchEndpoints
         return link.Length > 0 ? link : null;
     }
 
-    // The unused form parameter makes ASP.NET Core require an antiforgery token.
-    private static async Task<IResult> Enter(Guid id, [FromForm] string? _, MatchRooms rooms, HttpContext context)
+    private static async Task<IResult> Enter(Guid id, MatchRooms rooms, HttpContext context)
     {
         if (context.User.GetVisitorId() is not { } user)
         {
@@ -165,7 +164,7 @@ internal static class MatchEndpoints
     }
 
     private static async Task<IResult> HandleHeartbeat(
-        Guid id, [FromForm] string? _, Matches matches, MatchRooms rooms, HttpContext context)
+        Guid id, Matches matches, MatchRooms rooms, HttpContext context)
     {
         if (context.User.GetVisitorId() is not { } user)
         {
