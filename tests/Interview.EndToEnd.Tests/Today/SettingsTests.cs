@@ -31,6 +31,22 @@ public sealed class SettingsTests(Chromium chromium, AppProcess app) : BrowserTe
     }
 
     [Fact]
+    public async Task An_open_tab_changes_only_the_setting_that_was_pressed()
+    {
+        await Choose(() => Press("Light"));
+        var other = await Page.Context.NewPageAsync();
+        await other.GotoAsync("/settings");
+        var staff = other.GetByRole(AriaRole.Button, new() { Name = "Staff" });
+        await other.RunAndWaitForResponseAsync(() => staff.ClickAsync(), Sent);
+
+        await Page.RunAndWaitForResponseAsync(() => Press("Dark"), Sent);
+
+        await other.ReloadAsync();
+        await Expect(staff).ToHaveAttributeAsync("aria-pressed", "true");
+        await Expect(other.Locator("html")).ToHaveAttributeAsync("data-theme", "dark");
+    }
+
+    [Fact]
     public async Task Nothing_glides_once_that_is_chosen_though_the_system_allows_it()
     {
         await Page.EmulateMediaAsync(new() { ReducedMotion = ReducedMotion.NoPreference });

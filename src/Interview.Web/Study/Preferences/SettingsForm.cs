@@ -4,11 +4,10 @@ using Interview.Data.Preferences;
 using Interview.Mocks.Sessions;
 using Interview.Practice.Memory;
 using Interview.Web.Shared;
-using Motions = Interview.Data.Preferences.Motion;
 
 namespace Interview.Web.Study.Preferences;
 
-/// <summary>Settings as the form sends them.</summary>
+/// <summary>Settings as the form sends them. A field that it leaves out keeps its value.</summary>
 /// <remarks>Fields are bound as text, so that invalid values get our own error messages.</remarks>
 internal sealed class SettingsForm
 {
@@ -33,11 +32,11 @@ internal sealed class SettingsForm
         var settings = before with
         {
             Theme = FormText.ParseEnum<Theme>(Theme) ?? before.Theme,
-            Motion = Motion == nameof(Motions.Reduced) ? Motions.Reduced : Motions.System,
-            IgnoresSingleKeys = Keys == "off",
-            AsksConfidence = Certainty == "on",
-            EmailsReviews = Emails == "on",
-            Level = FormText.ParseEnum<InterviewLevel>(Level),
+            Motion = FormText.ParseEnum<Motion>(Motion) ?? before.Motion,
+            IgnoresSingleKeys = Keys is null ? before.IgnoresSingleKeys : Keys == "off",
+            AsksConfidence = Certainty is null ? before.AsksConfidence : Certainty == "on",
+            EmailsReviews = Emails is null ? before.EmailsReviews : Emails == "on",
+            Level = Level is null ? before.Level : FormText.ParseEnum<InterviewLevel>(Level),
         };
 
         List<string> problems = [];
@@ -45,13 +44,13 @@ internal sealed class SettingsForm
         {
             settings = settings with { DesiredRetention = percent / 100.0 };
         }
-        else
+        else if (Retention is not null)
         {
             problems.Add(
                 $"Target retention: enter a whole number from {MinRetentionPercent} to {MaxRetentionPercent}.");
         }
 
-        var zone = string.IsNullOrEmpty(Zone) ? null : Zone;
+        var zone = Zone is "" ? null : Zone ?? before.TimeZone;
         if (zone is null || LearnerSettings.IsTimeZone(zone))
         {
             settings = settings with { TimeZone = zone };

@@ -74,11 +74,15 @@ public sealed partial class SettingsPanel(IJSRuntime scripts, ISnackbar snackbar
 
     private async Task<bool> Save(LearnerSettings changed)
     {
+        // Another tab may have changed the other fields since this page loaded.
+        var touched = SettingsForm.ToFields(changed).Except(SettingsForm.ToFields(_settings))
+            .Select(field => field.Name)
+            .ToArray();
         _settings = changed;
         StateHasChanged();
 
         // The form's fields have to reach the browser before the call that sends them.
         await Task.Yield();
-        return await scripts.InvokeAsync<bool>("sendSettings", FormId);
+        return await scripts.InvokeAsync<bool>("sendSettings", FormId, touched);
     }
 }
