@@ -31,6 +31,11 @@ internal sealed class AccountStore(
         Task.FromResult<string?>(user.Id.ToString("n"));
 
     /// <inheritdoc/>
+    /// <remarks>The ID can come from an email's link that was cut off, and Identity would throw.</remarks>
+    public override Task<Account?> FindByIdAsync(string userId, CancellationToken cancellationToken = default) =>
+        Guid.TryParse(userId, out _) ? base.FindByIdAsync(userId, cancellationToken) : Task.FromResult<Account?>(null);
+
+    /// <inheritdoc/>
     public override Task<Account?> FindByNameAsync(
         string normalizedUserName, CancellationToken cancellationToken = default) =>
         FindByIdAsync(normalizedUserName, cancellationToken);

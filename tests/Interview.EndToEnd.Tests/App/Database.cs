@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Runtime.CompilerServices;
+using System.Text;
 using Interview.Data.Sessions;
 using Microsoft.Data.Sqlite;
 
@@ -71,24 +72,46 @@ internal sealed class Database
     }
 
     /// <summary>Returns the names of the empty tables.</summary>
-    public IReadOnlyList<string> EmptyTables()
+    public IReadOnlyList<string> EmptyTables() =>
+        [.. CountRows().Where(table => table.Value == 0).Select(table => table.Key)];
+
+    /// <summary>Returns the number of rows in each table.</summary>
+    public Dictionary<string, long> CountRows()
     {
         using var connection = Open();
         using var tables = connection.CreateCommand();
         tables.CommandText = "SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT GLOB '__EF*'";
         using var reader = tables.ExecuteReader();
-        var empty = new List<string>();
+        var counts = new Dictionary<string, long>(StringComparer.Ordinal);
         while (reader.Read())
         {
-            using var row = connection.CreateCommand();
-            row.CommandText = $"SELECT 1 FROM \"{reader.GetString(0)}\" LIMIT 1";
-            if (row.ExecuteScalar() is null)
-            {
-                empty.Add(reader.GetString(0));
-            }
+            using var count = connection.CreateCommand();
+            count.CommandText = $"SELECT count(*) FROM \"{reader.GetString(0)}\"";
+            counts[reader.GetString(0)] = (long)count.ExecuteScalar()!;
         }
 
-        return empty;
+        return counts;
+    }
+
+    /// <summary>Determines whether a text is stored anywhere.</summary>
+    public bool Contains(string text)
+    {
+        var copy = $"{File}.search";
+        CopyTo(copy);
+        return System.IO.File.ReadAllBytes(copy).AsSpan().IndexOf(Encoding.UTF8.GetBytes(text)) >= 0;
+    }
+
+    /// <summary>Replaces all data with that of a copy, while the app is running.</summary>
+    public void RestoreFrom(string file)
+    {
+        using var copy = new Database(file).Open();
+        using var connection = Open();
+
+        // Unlike a command, a backup doesn't wait for the app's writes by itself.
+        using var wait = connection.CreateCommand();
+        wait.CommandText = "PRAGMA busy_timeout = 30000";
+        wait.ExecuteNonQuery();
+        copy.BackupDatabase(connection);
     }
 
     /// <summary>Writes a compacted copy that includes the write-ahead log's changes.</summary>
