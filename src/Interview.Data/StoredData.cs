@@ -11,7 +11,7 @@ public sealed record StoredData(long Learners, long Answers)
     /// <inheritdoc/>
     public override string ToString() => $"Learners: {Learners}. Answers: {Answers}.";
 
-    /// <summary>Counts learners and answers. Also works on databases from earlier releases.</summary>
+    /// <summary>Counts learners and answers. It also works on a backup that hasn't been upgraded.</summary>
     internal static async Task<StoredData> Count(InterviewDb db, CancellationToken cancel) =>
         new(await db.Users.LongCountAsync(cancel), await db.Attempts.LongCountAsync(cancel));
 }

@@ -22,13 +22,12 @@ public sealed class SlotTests
         Assert.Equal(plural, slot.Plural);
     }
 
-    [Theory]
-    [InlineData("slots: { item: person | people }")]
-    [InlineData("words: { ticket: alias, 'T1: Stock': Flight }")]
-    public void Lint_accepts_filled_slots_and_the_older_key(string line) => Assert.Empty(Lint(line));
+    [Fact]
+    public void Lint_accepts_filled_slots() => Assert.Empty(Lint("slots: { item: person | people }"));
 
     [Theory]
     [InlineData("slots: { item: timer, actor: poller }", "no slot \"actor\"")]
+    [InlineData("words: { ticket: alias }", "\"words\" is unknown")]
     [InlineData("slots: {}", "\"item\" is missing")]
     [InlineData("slots: { item: '' }", "isn't a plain word")]
     [InlineData("slots: { item: 'a -> b' }", "isn't a plain word")]

@@ -159,11 +159,14 @@ public sealed class GuideTests : IDisposable
     }
 
     [Fact]
-    public void A_guide_that_names_a_short_mock_stays_in_the_bank()
+    public void Lint_says_to_remove_a_key_that_has_no_effect()
     {
         _folder.Write(Path, Good.Replace("sources:", "interview: { mock: chat }\nsources:", StringComparison.Ordinal));
 
-        Assert.Single(_folder.Load().Guides);
+        var fault = Assert.Single(_folder.Load().Faults);
+
+        Assert.Equal("The key \"interview\" is unknown.", fault.Problem);
+        Assert.StartsWith("Correct it, or remove it.", fault.Advice, StringComparison.Ordinal);
     }
 
     [Fact]

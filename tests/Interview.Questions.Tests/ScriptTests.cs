@@ -16,7 +16,7 @@ public sealed class ScriptTests : IDisposable
             says: There are 3 replicas.
             meets: Asks for the replicas.
         points:
-          - { point: Weighs speed., dive: 1, heard: [slow], open: you ignored speed, read: replication/quorum }
+          - { point: Weighs speed., dive: 1, heard: [slow], read: replication/quorum }
         dives:
           - { dive: "Why not wait for all three?", ask: Why not all of them? }
         curveballs:
@@ -61,6 +61,7 @@ public sealed class ScriptTests : IDisposable
     [InlineData("There are 3", "There are five", "5: The answer says five, and mocks/lost-read.md doesn't.")]
     [InlineData("replicas are there?", "nodes?", "3: The mock has no clarifying question \"How many nodes?\".")]
     [InlineData("Weighs speed.", "Is fast.", "8: The mock has no point of the rubric \"Is fast.\".")]
+    [InlineData("dive: 1", "dive: 1, unheard: speed", "8: The key \"unheard\" is unknown.")]
     [InlineData("dive: 1", "dive: 2", "8: The value of dive is \"2\".")]
     [InlineData("read: replication/quorum", "read: cooking", "8: The topic \"cooking\" is unknown.")]
     [InlineData("for all three?", "for two?", "10: The mock has no heading under \"Follow-ups\"")]

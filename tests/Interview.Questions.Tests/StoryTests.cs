@@ -88,11 +88,11 @@ public sealed class StoryTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    public void A_moment_can_outline_nodes_point_at_one_say_its_time_and_ask_for_the_guess()
+    public void A_moment_can_outline_nodes_point_at_one_and_say_its_time()
     {
         var text = Good.Replace(
             "`cut S1 | S2, S3`",
-            "`outline read quorum: S1, S3` `Reader => S3: waits for` `at 12.5` `asks`",
+            "`outline read quorum: S1, S3` `Reader => S3: waits for` `at 12.5`",
             StringComparison.Ordinal);
 
         var moment = Assert.Single(Assert.Single(Load(text).Stories).Situations).Moments[1];
@@ -267,6 +267,7 @@ public sealed class StoryTests : IDisposable
     [Theory]
     [InlineData("`S1: new`", "`S9: new`", "\"S9\" is not on the stage.")]
     [InlineData("`S1: new`", "`S1`", "The stage cannot show `S1`.")]
+    [InlineData("`S1: new`", "`S1: new` `asks`", "The stage cannot show `asks`.")]
     [InlineData("`broken` ", "", "the invariant must be decided exactly once.")]
     [InlineData("# Story", "# Tale", "The file has the keys of a story, but no story.")]
     [InlineData("`quorum`", "`ring`", "`ring` is another scenario.")]

@@ -23,7 +23,6 @@ async function forgetIfSignedOut() {
     return;
   }
 
-  localStorage.removeItem("reading"); // left by earlier releases
   localStorage.removeItem("offline-practice"); // offline-session.js
   const names = await globalThis.caches?.keys() ?? [];
   await Promise.all(names.map((name) => caches.delete(name)));

@@ -20,26 +20,19 @@ public sealed class UserDirectory(IDbContextFactory<InterviewDb> contexts)
         UserSearch search, int skip, int take, CancellationToken cancel = default)
     {
         await using var db = await contexts.CreateDbContextAsync(cancel);
-
-        // Accounts unused since the upgrade have no last-seen time, so fall back to their sign-ins.
-        var seen = QueryMatching(db, search).Select(account => new
-        {
-            Account = account,
-            At = account.SeenAt ?? db.SignIns.Where(row => row.AccountId == account.Id)
-                .Max(row => (DateTimeOffset?)row.SeenAt),
-        });
+        var accounts = QueryMatching(db, search);
 
         // Accounts that were never seen count as the most idle.
         var sorted = search.IsIdleFirst
-            ? seen.OrderBy(item => item.At != null).ThenBy(item => item.At)
-            : seen.OrderBy(item => item.At == null).ThenByDescending(item => item.At);
-        return await sorted.ThenBy(item => item.Account.Id).Skip(skip).Take(take)
-            .Select(item => new UserSummary(
-                item.Account,
-                db.Users.Where(user => user.Id == item.Account.Id).Select(user => user.CreatedAt).Single(),
-                item.At,
-                db.Set<IdentityUserPasskey<Guid>>().Count(passkey => passkey.UserId == item.Account.Id),
-                db.Set<IdentityUserLogin<Guid>>().Where(login => login.UserId == item.Account.Id)
+            ? accounts.OrderBy(account => account.SeenAt != null).ThenBy(account => account.SeenAt)
+            : accounts.OrderBy(account => account.SeenAt == null).ThenByDescending(account => account.SeenAt);
+        return await sorted.ThenBy(account => account.Id).Skip(skip).Take(take)
+            .Select(account => new UserSummary(
+                account,
+                db.Users.Where(user => user.Id == account.Id).Select(user => user.CreatedAt).Single(),
+                account.SeenAt,
+                db.Set<IdentityUserPasskey<Guid>>().Count(passkey => passkey.UserId == account.Id),
+                db.Set<IdentityUserLogin<Guid>>().Where(login => login.UserId == account.Id)
                     .Select(login => login.ProviderDisplayName ?? login.LoginProvider).ToList()))
             .ToListAsync(cancel);
     }

@@ -214,7 +214,6 @@ public abstract class InterviewDb(DbContextOptions options) : DbContext(options)
     {
         ConfigureKeys(modelBuilder.Entity<ContentRow>());
         ConfigureKeys(modelBuilder.Entity<AppliedUpgradeRow>());
-        modelBuilder.Entity<QuestionRatingRow>().ToTable("QuestionRatings").HasKey(rating => rating.QuestionId);
         ConfigureKeys(modelBuilder.Entity<SessionRow>());
         ConfigureKeys(modelBuilder.Entity<SessionItemRow>());
         ConfigureKeys(modelBuilder.Entity<AttemptRow>());

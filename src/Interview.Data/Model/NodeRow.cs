@@ -14,10 +14,4 @@ internal sealed class NodeRow
 
     /// <summary>The node's metrics, as JSON so that different versions can read them during an upgrade.</summary>
     public required string Figures { get; init; }
-
-    /// <summary>Unused. Release 1.3.0 reads it, so the column stays until that one is gone.</summary>
-    public bool TracksAnswerRevisions { get; init; } = true;
-
-    /// <summary>Unused. Release 1.3.0 reads it, so the column stays until that one is gone.</summary>
-    public bool TracksLearnerRevisions { get; init; } = true;
 }

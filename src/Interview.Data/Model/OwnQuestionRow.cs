@@ -27,7 +27,4 @@ internal sealed record OwnQuestionRow
 
     /// <summary>A team's latest edit, while it isn't a valid question. Sets can't use the question meanwhile.</summary>
     public string? IncompleteSource { get; init; }
-
-    /// <summary>Unused. Release 1.3.0 reads and writes it, so the column stays until that one is gone.</summary>
-    public string? OptionIds { get; init; }
 }

@@ -9,7 +9,7 @@ internal sealed class ScorecardRow
 
     public required Guid MemberId { get; init; }
 
-    /// <summary>The scorecard as JSON, or null if the member opted out of scoring in data format 5.</summary>
+    /// <summary>The scorecard as JSON. Only upgrade steps can see a null.</summary>
     public string? Content { get; init; }
 
     public required DateTimeOffset At { get; init; }

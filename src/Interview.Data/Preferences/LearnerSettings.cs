@@ -71,7 +71,7 @@ public sealed record LearnerSettings
         }
     } = 0.90;
 
-    /// <summary>A retired setting, from 1 to 200. A stored value still caps a session's default length.</summary>
+    /// <summary>A daily goal, from 1 to 200. It has no effect, and only the learner's download shows it.</summary>
     public int DailyQuestions
     {
         get;

@@ -97,7 +97,7 @@ public sealed class PracticeCards(ITransactionRunner transactions, TimeProvider 
             return new AnswerResult(AnswerOutcome.NotFound, null);
         }
 
-        // A page that an earlier release saved allows retries for any kind of question, so they're accepted here.
+        // A device may hold unsent retries of any kind of question, from a page that an earlier release saved.
         var isSettled = previous.Response == AttemptRow.GaveUp
             || previous.Try >= question.MaxTries
             || AnswerRules.IsAccepted(question, previous.ToGivenAnswer());

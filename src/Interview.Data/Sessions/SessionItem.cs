@@ -65,7 +65,7 @@ public sealed record SessionItem(
     /// <summary>The try that counts, if a later one has followed it.</summary>
     internal GivenAnswer? FirstAnswer { get; init; }
 
-    /// <summary>Whether the question is usable. False if it's from an earlier release and can't be displayed.</summary>
+    /// <summary>Whether the question is usable. False if its stored text can't be parsed.</summary>
     public bool CanBeAnswered => Question is not UnreadableQuestion;
 
     /// <summary>Returns the item after another practice try, given as a canonical response. Saves nothing.</summary>

@@ -1,5 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Diagnostics;
+using Microsoft.EntityFrameworkCore.Migrations;
 using Microsoft.Extensions.Caching.Memory;
 using Microsoft.Extensions.Logging;
 
@@ -18,12 +19,14 @@ internal static class ContextOptions
     public static void Use(DbContextOptionsBuilder database, SqliteFile file) =>
         ApplyCommonOptions(database)
             .UseSqlite(file.ConnectionString, sqlite => sqlite.UseRelationalNulls())
+            .ReplaceService<IMigrationsSqlGenerator, SqliteDropColumnSqlGenerator>()
             .AddInterceptors(SqlitePragmaInterceptor.Instance);
 
     /// <summary>Uses a SQLite file through a connection that lasts as long as its context.</summary>
     public static void Use(DbContextOptionsBuilder database, StatementCachingConnection connection) =>
         ApplyCommonOptions(database)
             .UseSqlite(connection, contextOwnsConnection: true, sqlite => sqlite.UseRelationalNulls())
+            .ReplaceService<IMigrationsSqlGenerator, SqliteDropColumnSqlGenerator>()
             .AddInterceptors(SqlitePragmaInterceptor.Instance);
 
     /// <summary>Uses a PostgreSQL database.</summary>

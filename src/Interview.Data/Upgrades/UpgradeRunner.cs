@@ -27,6 +27,9 @@ internal sealed partial class UpgradeRunner(IServiceProvider services, ILogger<U
         (12, typeof(Step12CandidateRooms)),
         (13, typeof(Step13ShortMockReports)),
         (14, typeof(Step14QueuedEmails)),
+        (15, typeof(Step15EmptyScorecards)),
+        (16, typeof(Step16LastSeenTimes)),
+        (17, typeof(Step17DrawingHashes)),
     ];
 
     public async Task RunPending(InterviewDb db, CancellationToken cancel)

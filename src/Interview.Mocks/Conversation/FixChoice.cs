@@ -17,7 +17,7 @@ public sealed record FixChoice(int Drill, FixOption? Option, string OriginalRun)
 
     public string Text => Option?.Text ?? NoneLabel;
 
-    /// <summary>The run that shows the fix, if any. Older scripts have settings that repeat the original.</summary>
+    /// <summary>The run that shows the fix, if any. In a snapshot, its settings may repeat the original.</summary>
     public string? Run => Option?.Run is { } run && !RunComparer.LookTheSame(run, OriginalRun) ? run : null;
 
     /// <summary>The result, and whether it comes from a run.</summary>

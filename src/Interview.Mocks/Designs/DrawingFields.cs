@@ -81,16 +81,13 @@ public static class DrawingFields
     {
         var labels = board.Arrows.Select(arrow => $"{arrow.From.Id} {arrow.To.Id} {arrow.Text}");
         var notes = board.Texts.Select(text => text.Name).Concat(labels).Order(StringComparer.Ordinal);
-        return HashWithoutNotes(board, new { Notes = notes, Setup = setup });
+        return Hash(new
+        {
+            Boxes = board.Boxes.Select(box => $"{box.Id} {box.Shape} {box.Name}").Order(StringComparer.Ordinal),
+            Arrows = board.Arrows.Select(arrow => $"{arrow.From.Id} {arrow.To.Id}").Order(StringComparer.Ordinal),
+            Setup = new { Notes = notes, Setup = setup },
+        });
     }
-
-    /// <summary>The hash that was stored up to data format 7.</summary>
-    internal static string HashWithoutNotes(Whiteboard board, object? setup) => Hash(new
-    {
-        Boxes = board.Boxes.Select(box => $"{box.Id} {box.Shape} {box.Name}").Order(StringComparer.Ordinal),
-        Arrows = board.Arrows.Select(arrow => $"{arrow.From.Id} {arrow.To.Id}").Order(StringComparer.Ordinal),
-        Setup = setup,
-    });
 
     private static string Hash(object value) =>
         Convert.ToHexString(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(value)));

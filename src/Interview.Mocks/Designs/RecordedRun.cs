@@ -26,10 +26,13 @@ public sealed record RecordedRun(string Result, string Unjudged)
 
     /// <summary>Whether the last run was of the drawing as it is now. Moving a box isn't a change.</summary>
     public static bool IsCurrent(MockState state) =>
-        state.GetLines(CueKind.DesignRun).LastOrDefault()?.Cue!.Subjects[0] is { } hash
-        && (hash == Hash(state.Board) || hash == DrawingFields.HashWithoutNotes(state.Board, GetSetup(state.Board)));
+        state.GetLines(CueKind.DesignRun).LastOrDefault()?.Cue!.Subjects[0] == Hash(state.Board);
 
-    /// <summary>Whether the last run ruled the drawing out. Up to data format 5, that wasn't recorded.</summary>
+    /// <summary>The hash that a run of this drawing stores.</summary>
+    public static string Hash(Whiteboard board) =>
+        DrawingFields.Hash(board, board.Confirmations.OrderBy(field => field.Key, StringComparer.Ordinal));
+
+    /// <summary>Whether the last run ruled the drawing out.</summary>
     public static bool HasFailed(MockState state) =>
         state.GetLines(CueKind.DesignRun).LastOrDefault()?.Cue is { } cue && IsFailure(cue);
 
@@ -63,9 +66,4 @@ public sealed record RecordedRun(string Result, string Unjudged)
         var truncated = string.Concat(unjudged.EnumerateRunes().Take(MaxUnjudgedLength));
         return truncated == unjudged ? unjudged : $"{truncated}… and more.";
     }
-
-    private static string Hash(Whiteboard board) => DrawingFields.Hash(board, GetSetup(board));
-
-    private static object GetSetup(Whiteboard board) =>
-        board.Confirmations.OrderBy(field => field.Key, StringComparer.Ordinal);
 }

@@ -140,7 +140,7 @@ public sealed record AnswerTab(string Label, bool IsCorrect)
             return null;
         }
 
-        // In older files, an option may just repeat the question's settings.
+        // An option may just repeat the question's settings.
         var isOriginal = question is ChoiceQuestion
             && new ScenarioSetup(link).GetFingerprint() == new ScenarioSetup(question.Scenario!).GetFingerprint();
         if (isOriginal)

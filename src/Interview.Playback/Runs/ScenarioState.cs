@@ -40,7 +40,7 @@ public sealed record ScenarioState
     /// <summary>What the user selected in the picture, such as the replicas that are down.</summary>
     public string Selection { get; internal init; } = "";
 
-    /// <summary>The question that an older link asks.</summary>
+    /// <summary>The question that the URL's <c>ask</c> names, or else the scenario's first.</summary>
     public Prediction Prediction { get; internal init; }
 
     /// <summary>Whether the link asks that question.</summary>
@@ -61,7 +61,7 @@ public sealed record ScenarioState
     /// <summary>The choices up to the current step, or null for the scenario's default run.</summary>
     public ImmutableArray<ushort>? ChoicesToMoment => Choices is { } all ? all[..(At ?? all.Length)] : null;
 
-    /// <summary>The setting that an older link compares, or null.</summary>
+    /// <summary>The setting that the URL's <c>beside</c> compares, or null.</summary>
     public SettingChange? Comparison { get; internal init; }
 
     /// <summary>A message for each URL parameter that was invalid or adjusted.</summary>

@@ -51,7 +51,7 @@ public sealed record WidgetControl(Parameter Parameter, string Label, ImmutableA
     {
         WholeNumber range => Format(SliderScale.ListStops(range.Min, range.Max, isInteger: true)),
         DecimalNumber range => Format(SliderScale.ListStops(range.Min, range.Max, isInteger: false)),
-        OneOf choice => choice.Values.RemoveRange(choice.LegacyValues, StringComparer.Ordinal),
+        OneOf choice => choice.Values.RemoveRange(choice.UnlistedValues, StringComparer.Ordinal),
         _ => [Switch.Off, Switch.On],
     });
 

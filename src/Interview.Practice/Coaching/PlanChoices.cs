@@ -28,7 +28,7 @@ public sealed record PlanChoices(int Level)
     {
         var interviews = ListInterviews();
 
-        // Up to data format 3, a preset could be scheduled to start later. It starts now.
+        // The first day can still be ahead, for example after the learner has traveled west. The plan then starts now.
         var first = Dates?.First < today ? Dates.First : today;
         return new Goal(first, interviews, Level, ChooseMinutes(interviews, today))
         {

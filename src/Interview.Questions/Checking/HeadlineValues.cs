@@ -17,7 +17,7 @@ internal static class HeadlineValues
         PredictQuestion { Choices.IsEmpty: true } predict when !ShowsFact(predict, run) =>
             $"\"{predict.RightAnswer.Plain}\"",
 
-        // A file with the older list of options only loses its badge over a number.
+        // A file with a list of options only loses its badge over a number.
         ChoiceQuestion choice when run.HasOptionBlocks => choice.Options.Zip(run.Options)
             .Where(pair => pair is { First.IsRight: true, Second: { Role: OptionRole.Prediction, Cases.Length: > 0 } })
             .SelectMany(pair => ListMissingNumbers(choice, pair.First.Text.Plain, pair.Second))

@@ -77,8 +77,8 @@ public sealed class KeyProof
     }
 
     /// <summary>
-    /// Adds a refuted claim for each number that the key states but the run lacks. A file with the older list of
-    /// options predates this check, so it gets no such claim and only stops counting as proved.
+    /// Adds a refuted claim for each number that the key states but the run lacks. A file with a list of
+    /// options gets no such claim and only stops counting as proved.
     /// </summary>
     private Findings AddNumbers(ImmutableArray<ProvedClaim> claims)
     {

@@ -24,7 +24,9 @@ public sealed class Fields
         foreach (var entry in map.Entries.Where(entry => !names.Contains(entry.Key, StringComparer.Ordinal)))
         {
             faults.Add(
-                entry.Line, $"The key \"{entry.Key}\" is unknown.", $"Known keys are {string.Join(", ", names)}.");
+                entry.Line,
+                $"The key \"{entry.Key}\" is unknown.",
+                $"Correct it, or remove it. Known keys are {string.Join(", ", names)}.");
         }
     }
 

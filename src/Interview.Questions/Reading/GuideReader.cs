@@ -28,9 +28,7 @@ internal static class GuideReader
         var say = ReadSaySentences(markdown.Body);
         terms.Mark(markdown.Body.Blocks, topic);
 
-        // The manual has shown "interview", and an unknown key would take a company's guide out of the bank.
-        var fields = new Fields(
-            markdown.FrontMatter, file.Faults, ["summary", "sources", "title", "covers", "interview"]);
+        var fields = new Fields(markdown.FrontMatter, file.Faults, ["summary", "sources", "title", "covers"]);
         var summary = fields.Text("summary");
         var sources = registers.ReadCitations(fields, file.Faults);
         var parts = DocumentParts.Split(markdown.Body, markdown.Body.Blocks, file.Faults);

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Questions.Reading;
 
-/// <summary>Reads <c>ranking.yaml</c>, or the older <c>core.yaml</c>, whose topics belong to every round.</summary>
+/// <summary>Reads <c>ranking.yaml</c>, or the simpler <c>core.yaml</c>, whose topics belong to every round.</summary>
 internal static class RankingReader
 {
     public const string FileName = "ranking.yaml";

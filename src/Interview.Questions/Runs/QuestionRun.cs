@@ -22,7 +22,7 @@ public sealed record QuestionRun(
     /// </summary>
     public int? BetterStep { get; init; }
 
-    /// <summary>Whether options have their own <c>run</c> blocks, instead of the older list under <c>run</c>.</summary>
+    /// <summary>Whether options have their own <c>run</c> blocks, instead of a list under <c>run</c>.</summary>
     public bool HasOptionBlocks { get; init; }
 
     /// <summary>Whether its own picture has the correct fix in it, instead of the system as described.</summary>

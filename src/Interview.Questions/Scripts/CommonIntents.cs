@@ -17,9 +17,7 @@ public sealed record CommonIntents(
     internal static CommonIntents Read(BankFile file)
     {
         var map = YamlReader.ReadFile(file) ?? new YamlMap(Line: 1, Entries: []);
-
-        // "more" and "again" are accepted so that older files load.
-        var fields = new Fields(map, file.Faults, ["same", "intents", "unknown", "more", "again"]);
+        var fields = new Fields(map, file.Faults, ["same", "intents", "unknown"]);
         var intents = fields.Maps("intents")
             .Select(entry => new Fields(entry, file.Faults, ["id", "means", "words", "asked", "not", "says"]))
             .Select(ReadIntent)

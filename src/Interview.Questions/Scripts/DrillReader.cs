@@ -8,11 +8,8 @@ namespace Interview.Questions.Scripts;
 /// <summary>Reads one entry of a script's <c>curveballs</c>.</summary>
 internal sealed class DrillReader(MockPrompt prompt, Fields entry, FaultList faults)
 {
-    /// <summary>Older scripts have <c>words</c>, which is accepted and ignored.</summary>
     public static readonly string[] Keys =
-    [
-        "needs", "cause", "model", "prediction", "variants", "fixes", "price", "way", "slots", "words", "dive", "point",
-    ];
+        ["needs", "cause", "model", "prediction", "variants", "fixes", "price", "slots", "dive", "point"];
 
     private const int MinWrongOptions = 2;
 

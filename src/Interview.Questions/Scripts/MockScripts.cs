@@ -92,6 +92,7 @@ public sealed class MockScripts
         return [];
     }
 
+    /// <summary>The faults in a snapshot's script, such as unknown keys, are never reported.</summary>
     private MockVersion? Restore(string slug, string snapshot)
     {
         var source = MockSource.Deserialize(snapshot);

@@ -48,8 +48,7 @@ internal sealed class ScriptReader
     {
         var same = common.Same.AddRange(CommonIntents.ReadSynonyms(_map, _faults));
         string[] numberKeys = ["of", "label", "unit", "from", "to", "near", "exact", "working"];
-        // Stored snapshots have "heard" and "unless", which are ignored.
-        string[] flagKeys = ["flag", "heard", "unless", "ask", "open", "read", "dive"];
+        string[] flagKeys = ["flag", "ask", "open", "read", "dive"];
         string[] diveKeys = ["ask", "checks", "easier", "easier-answer", "harder", "harder-answer"];
         var numbers = ReadEntries("numbers", numberKeys).Select(ReadNumber).ToList();
         return new MockScript(script => matcher(script, same))
@@ -165,9 +164,7 @@ internal sealed class ScriptReader
             })
             .ToArray();
 
-        // Stored snapshots have "unheard" and "open", which are ignored.
-        string[] keys =
-            ["point", "model", "checks", "dive", "heard", "numbers", "curveballs", "ask", "unheard", "open", "read"];
+        string[] keys = ["point", "model", "checks", "dive", "heard", "numbers", "curveballs", "ask", "read"];
         foreach (var entry in ReadEntries("points", keys))
         {
             if (ReadRequired(entry, "point", points.Select(point => point.Text), "point of the rubric") is { } index)

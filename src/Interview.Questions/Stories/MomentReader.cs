@@ -58,8 +58,7 @@ internal sealed class MomentReader(string link, MarkdownBody body, FaultList fau
 
     private static bool IsPointer(CodeInline span) => span.Content.StartsWith('@');
 
-    /// <summary>Files of earlier releases mark a moment with "asks", which has no effect.</summary>
-    private static bool IsAction(string code) => code is not ("kept" or "broken" or "asks") && ReadTime(code) is null;
+    private static bool IsAction(string code) => code is not ("kept" or "broken") && ReadTime(code) is null;
 
     private static bool? ReadIsKept(string[] codes)
     {
@@ -108,7 +107,9 @@ internal sealed class MomentReader(string link, MarkdownBody body, FaultList fau
             else
             {
                 faults.Add(
-                    line, $"The stage cannot show `{code}`.", "Write it like `A -> B: text`, `A: text` or `A down`.");
+                    line,
+                    $"The stage cannot show `{code}`.",
+                    "Remove it, or write it like `A -> B: text`, `A: text` or `A down`.");
             }
         }
 

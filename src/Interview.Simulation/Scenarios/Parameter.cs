@@ -62,5 +62,5 @@ public sealed record OneOf(string Name, string Label, string Meaning, ImmutableA
     internal Func<string, bool>? IsValidCustomValue { get; init; }
 
     /// <summary>The values that another setting has replaced. A control offers them only if a link uses them.</summary>
-    public Sequence<string> LegacyValues { get; init; }
+    public Sequence<string> UnlistedValues { get; init; }
 }

@@ -21,9 +21,14 @@ public sealed class RollingUpgradeTests(OwnServer server) : IDisposable
     private const string Outdated = "Format7";
 
     /// <summary>
-    /// Migrations that drop what the last release no longer uses, each with a comment that says since when.
+    /// The tables and columns that the unreleased migration drops. Release 1.4.0 still selects these columns, so the
+    /// changelog says to stop every node first.
     /// </summary>
-    private static readonly string[] Contracting = [];
+    private static readonly string[] Dropped =
+    [
+        "question_ratings", "own_questions.option_ids", "nodes.tracks_answer_revisions",
+        "nodes.tracks_learner_revisions",
+    ];
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("interview-upgrade-");
     private readonly LogLines<Data.Startup.DatabaseUpgrade> _log = new();
@@ -33,7 +38,7 @@ public sealed class RollingUpgradeTests(OwnServer server) : IDisposable
     public void Dispose() => _folder.Delete(recursive: true);
 
     [Fact]
-    public async Task At_most_one_migration_is_unreleased_and_the_last_release_can_live_with_it()
+    public async Task At_most_one_migration_is_unreleased_and_it_drops_only_what_is_listed()
     {
         await using var services = Services(new(DatabaseProvider.PostgreSQL, "Host=127.0.0.1"));
         await using var db =
@@ -41,14 +46,29 @@ public sealed class RollingUpgradeTests(OwnServer server) : IDisposable
         var assembly = db.GetService<IMigrationsAssembly>();
 
         var operations = assembly.Migrations.Values.SkipWhile(type => type.Name != Released).Skip(1)
-            .Where(type => !Contracting.Contains(type.Name, StringComparer.Ordinal))
             .SelectMany(type => assembly.CreateMigration(type, db.Database.ProviderName!).UpOperations)
             .ToList();
 
         Assert.InRange(assembly.Migrations.Values.SkipWhile(type => type.Name != Released).Skip(1).Count(), 0, 1);
         var added =
             operations.OfType<CreateTableOperation>().Select(table => table.Name).ToHashSet(StringComparer.Ordinal);
-        Assert.All(operations, operation => Assert.True(IsAdditive(operation, added), $"{operation} breaks it."));
+        Assert.All(operations, operation => Assert.True(IsAllowed(operation, added), $"{operation} breaks it."));
+    }
+
+    [Fact]
+    public async Task A_migration_that_fails_at_its_last_statement_changes_nothing_and_can_run_again()
+    {
+        const string Refuse = """
+            CREATE TRIGGER refuse BEFORE INSERT ON __EFMigrationsHistory BEGIN SELECT RAISE(ABORT, 'Stopped'); END
+            """;
+        var options = OldFile(format: "9");
+        await With(options, db => db.Database.ExecuteSqlRawAsync(Refuse, Cancel));
+
+        await Assert.ThrowsAsync<DatabaseUnavailableException>(() => Start(options));
+        await With(options, db => db.Database.ExecuteSqlRawAsync("DROP TRIGGER refuse", Cancel));
+        await Start(options);
+
+        Assert.StartsWith("Database upgraded from Format9", Assert.Single(_log.All), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -139,13 +159,15 @@ public sealed class RollingUpgradeTests(OwnServer server) : IDisposable
     }
 
     /// <summary>A row of a new table must not keep the last release from deleting the row that it refers to.</summary>
-    private static bool IsAdditive(MigrationOperation operation, HashSet<string> newTables) => operation switch
+    private static bool IsAllowed(MigrationOperation operation, HashSet<string> newTables) => operation switch
     {
         CreateTableOperation table => table.ForeignKeys.TrueForAll(key => newTables.Contains(key.PrincipalTable)
             || key.OnDelete is ReferentialAction.Cascade or ReferentialAction.SetNull),
         ITableMigrationOperation change when newTables.Contains(change.Table) => true,
         AddColumnOperation column => column.IsNullable || column.DefaultValue is not null,
         CreateIndexOperation index => !index.IsUnique,
+        DropTableOperation table => Dropped.Contains(table.Name, StringComparer.Ordinal),
+        DropColumnOperation column => Dropped.Contains($"{column.Table}.{column.Name}", StringComparer.Ordinal),
         _ => false,
     };
 

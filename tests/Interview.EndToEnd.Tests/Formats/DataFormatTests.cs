@@ -33,7 +33,7 @@ public sealed class DataFormatTests(Chromium chromium, ProviderTests.ConnectedAp
 
         // The app no longer writes to these tables.
         Assert.Equal(
-            ["candidate_interviews", "question_ratings", "short_interviews"],
+            ["candidate_interviews", "short_interviews"],
             App.Database.EmptyTables().Order(StringComparer.Ordinal));
         if (Environment.GetEnvironmentVariable("DATA_FORMAT") is { Length: > 0 } format)
         {

@@ -113,7 +113,7 @@ public sealed partial class PromisedContentTests
             .Distinct(StringComparer.Ordinal);
     }
 
-    [GeneratedRegex(@"^Known keys are (?<keys>.+)\.$", RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    [GeneratedRegex(@"Known keys are (?<keys>.+)\.$", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex KeyList();
 
     [GeneratedRegex("\"## [^\"]+\"", RegexOptions.None, Timeout.Infinite)]

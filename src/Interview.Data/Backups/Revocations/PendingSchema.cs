@@ -35,7 +35,6 @@ internal static class PendingSchema
         }
     }
 
-    /// <summary>EF Core's own SQL would rebuild a SQLite table, which it can't do in a transaction.</summary>
     private static string GetDropSql(MigrationOperation addition)
     {
         if (addition is AddColumnOperation column)

@@ -57,7 +57,7 @@ public sealed record NewCandidate(string Name, string Email, int ExtraMinutes = 
     public const int MaxExternalIdLength = 200;
 
     /// <summary>The candidate's ID in the team's own system, if any.</summary>
-    /// <remarks>Omitted when null, so that a retried request has the same hash as in earlier releases.</remarks>
+    /// <remarks>Omitted when null, because the stored hashes of idempotent requests depend on that.</remarks>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? ExternalId { get; init; }
 

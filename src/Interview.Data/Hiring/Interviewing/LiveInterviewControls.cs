@@ -83,7 +83,7 @@ public sealed class LiveInterviewControls(TeamAuthorizer authorizer)
     private static async Task<TeamOutcome> SetPanel(TeamContext context, LiveInterviewRow interview, List<Guid> chosen)
     {
         var submitters = await context.Db.Scorecards
-            .Where(card => card.InterviewId == interview.Id && card.Content != null)
+            .Where(card => card.InterviewId == interview.Id)
             .Select(card => card.MemberId)
             .ToListAsync();
         var after = submitters.Union(chosen).ToList();

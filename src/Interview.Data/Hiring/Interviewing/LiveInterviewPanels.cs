@@ -29,7 +29,7 @@ internal static class LiveInterviewPanels
         .Where(row => context.Db.Members.Any(
             member => member.TeamId == context.TeamId && member.UserId == row.MemberId))
         .Where(row => !context.Db.Scorecards.Any(
-            card => card.InterviewId == row.InterviewId && card.MemberId == row.MemberId && card.Content != null));
+            card => card.InterviewId == row.InterviewId && card.MemberId == row.MemberId));
 
     /// <summary>Queries the interviews for which <see cref="LiveInterview.IsFinished"/> is true.</summary>
     public static IQueryable<LiveInterviewRow> QueryFinished(TeamContext context)
@@ -37,7 +37,7 @@ internal static class LiveInterviewPanels
         var missing = QueryMissing(context);
         return context.QueryInterviews()
             .Where(row => row.CanceledAt == null && !missing.Any(member => member.InterviewId == row.Id))
-            .Where(row => context.Db.Scorecards.Any(card => card.InterviewId == row.Id && card.Content != null));
+            .Where(row => context.Db.Scorecards.Any(card => card.InterviewId == row.Id));
     }
 
     /// <summary>Lists all records of the people whom the member still has to score.</summary>

@@ -34,7 +34,7 @@ internal sealed class LiveInterviewReader(TeamContext context, HashSet<Guid> ung
 
         var submitted = await (
             from card in db.Scorecards
-            where card.Content != null && rows.Any(row => row.Id == card.InterviewId)
+            where rows.Any(row => row.Id == card.InterviewId)
             from account in db.Accounts.Where(account => account.Id == card.MemberId).DefaultIfEmpty()
             from member in db.PanelMembers
                 .Where(member => member.InterviewId == card.InterviewId && member.MemberId == card.MemberId)
@@ -55,12 +55,12 @@ internal sealed class LiveInterviewReader(TeamContext context, HashSet<Guid> ung
 
     private static Scorecard? ReadScorecard(Interviewer? interviewer, DateTimeOffset? firstSubmission)
     {
-        if (interviewer?.Card is not { Content: not null } card)
+        if (interviewer?.Card is not { } card)
         {
             return null;
         }
 
-        return JsonSerializer.Deserialize<Scorecard>(card.Content)! with
+        return JsonSerializer.Deserialize<Scorecard>(card.Content!)! with
         {
             By = interviewer.Email,
             Version = card.AmendmentCount + 1,

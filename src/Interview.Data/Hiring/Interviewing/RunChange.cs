@@ -82,7 +82,7 @@ public sealed record RunChange(string Link, string Setting, string From, string 
     private static IEnumerable<string> ListNearbyValues(Parameter parameter, Settings settings) => parameter switch
     {
         Switch => [Switch.On, Switch.Off],
-        OneOf choice => choice.Values.Except(choice.LegacyValues, StringComparer.Ordinal),
+        OneOf choice => choice.Values.Except(choice.UnlistedValues, StringComparer.Ordinal),
         WholeNumber => [Format(settings.Whole(parameter.Name) - 1), Format(settings.Whole(parameter.Name) + 1)],
         _ => [Format(settings.Number(parameter.Name) * 2)],
     };

@@ -39,7 +39,7 @@ public sealed class Scorecards(TeamAuthorizer authorizer, WrittenAnswers written
     private static async Task<TeamOutcome> Submit(TeamContext context, LiveInterviewRow interview, Scorecard scorecard)
     {
         var query = context.Db.Scorecards.Where(row => row.InterviewId == interview.Id && row.MemberId == context.User);
-        var stored = await query.SingleOrDefaultAsync(row => row.Content != null);
+        var stored = await query.SingleOrDefaultAsync();
         if (stored is null && !await LiveInterviewPanels.Includes(context, interview.Id))
         {
             return TeamOutcome.NotOnPanel;
@@ -62,8 +62,6 @@ public sealed class Scorecards(TeamAuthorizer authorizer, WrittenAnswers written
             return TeamOutcome.Succeeded;
         }
 
-        // Delete the empty scorecard that data format 5 stored if the member opted out.
-        await query.ExecuteDeleteAsync();
         return await Add(context, interview, scorecard);
     }
 

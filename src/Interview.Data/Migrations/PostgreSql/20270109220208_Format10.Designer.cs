@@ -1900,14 +1900,6 @@ partial class Format10
                     .HasColumnType("timestamp with time zone")
                     .HasColumnName("seen_at");
 
-                b.Property<bool>("TracksAnswerRevisions")
-                    .HasColumnType("boolean")
-                    .HasColumnName("tracks_answer_revisions");
-
-                b.Property<bool>("TracksLearnerRevisions")
-                    .HasColumnType("boolean")
-                    .HasColumnName("tracks_learner_revisions");
-
                 b.HasKey("Id")
                     .HasName("pk_nodes");
 
@@ -2003,10 +1995,6 @@ partial class Format10
                 b.Property<string>("IncompleteSource")
                     .HasColumnType("text")
                     .HasColumnName("incomplete_source");
-
-                b.Property<string>("OptionIds")
-                    .HasColumnType("text")
-                    .HasColumnName("option_ids");
 
                 b.Property<Guid>("OwnerId")
                     .HasColumnType("uuid")
@@ -2191,30 +2179,6 @@ partial class Format10
                     .HasDatabaseName("ix_problem_reports_closed_at_item_at");
 
                 b.ToTable("problem_reports");
-            });
-
-        modelBuilder.Entity("Interview.Data.Model.QuestionRatingRow", b =>
-            {
-                b.Property<string>("QuestionId")
-                    .HasColumnType("text")
-                    .HasColumnName("question_id");
-
-                b.Property<double>("Deviation")
-                    .HasColumnType("double precision")
-                    .HasColumnName("deviation");
-
-                b.Property<double>("Value")
-                    .HasColumnType("double precision")
-                    .HasColumnName("value");
-
-                b.Property<double>("Volatility")
-                    .HasColumnType("double precision")
-                    .HasColumnName("volatility");
-
-                b.HasKey("QuestionId")
-                    .HasName("pk_question_ratings");
-
-                b.ToTable("question_ratings");
             });
 
         modelBuilder.Entity("Interview.Data.Model.QuestionSetRow", b =>

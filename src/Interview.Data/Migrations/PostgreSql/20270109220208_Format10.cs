@@ -11,6 +11,21 @@ public partial class Format10 : Migration
     /// <inheritdoc />
     protected override void Up(MigrationBuilder migrationBuilder)
     {
+        migrationBuilder.DropTable(
+            name: "question_ratings");
+
+        migrationBuilder.DropColumn(
+            name: "option_ids",
+            table: "own_questions");
+
+        migrationBuilder.DropColumn(
+            name: "tracks_answer_revisions",
+            table: "nodes");
+
+        migrationBuilder.DropColumn(
+            name: "tracks_learner_revisions",
+            table: "nodes");
+
         migrationBuilder.AddColumn<DateTimeOffset>(
             name: "renewed_at",
             table: "sign_ins",
@@ -45,5 +60,39 @@ public partial class Format10 : Migration
         migrationBuilder.DropColumn(
             name: "details",
             table: "emails");
+
+        migrationBuilder.AddColumn<string>(
+            name: "option_ids",
+            table: "own_questions",
+            type: "text",
+            nullable: true);
+
+        migrationBuilder.AddColumn<bool>(
+            name: "tracks_answer_revisions",
+            table: "nodes",
+            type: "boolean",
+            nullable: false,
+            defaultValue: false);
+
+        migrationBuilder.AddColumn<bool>(
+            name: "tracks_learner_revisions",
+            table: "nodes",
+            type: "boolean",
+            nullable: false,
+            defaultValue: false);
+
+        migrationBuilder.CreateTable(
+            name: "question_ratings",
+            columns: table => new
+            {
+                question_id = table.Column<string>(type: "text", nullable: false),
+                deviation = table.Column<double>(type: "double precision", nullable: false),
+                value = table.Column<double>(type: "double precision", nullable: false),
+                volatility = table.Column<double>(type: "double precision", nullable: false)
+            },
+            constraints: table =>
+            {
+                table.PrimaryKey("pk_question_ratings", x => x.question_id);
+            });
     }
 }

@@ -1895,14 +1895,6 @@ partial class Format10
                     .HasColumnType("INTEGER")
                     .HasColumnName("seen_at");
 
-                b.Property<bool>("TracksAnswerRevisions")
-                    .HasColumnType("INTEGER")
-                    .HasColumnName("tracks_answer_revisions");
-
-                b.Property<bool>("TracksLearnerRevisions")
-                    .HasColumnType("INTEGER")
-                    .HasColumnName("tracks_learner_revisions");
-
                 b.HasKey("Id")
                     .HasName("pk_nodes");
 
@@ -1998,10 +1990,6 @@ partial class Format10
                 b.Property<string>("IncompleteSource")
                     .HasColumnType("TEXT")
                     .HasColumnName("incomplete_source");
-
-                b.Property<string>("OptionIds")
-                    .HasColumnType("TEXT")
-                    .HasColumnName("option_ids");
 
                 b.Property<Guid>("OwnerId")
                     .HasColumnType("TEXT")
@@ -2186,30 +2174,6 @@ partial class Format10
                     .HasDatabaseName("ix_problem_reports_closed_at_item_at");
 
                 b.ToTable("problem_reports");
-            });
-
-        modelBuilder.Entity("Interview.Data.Model.QuestionRatingRow", b =>
-            {
-                b.Property<string>("QuestionId")
-                    .HasColumnType("TEXT")
-                    .HasColumnName("question_id");
-
-                b.Property<double>("Deviation")
-                    .HasColumnType("REAL")
-                    .HasColumnName("deviation");
-
-                b.Property<double>("Value")
-                    .HasColumnType("REAL")
-                    .HasColumnName("value");
-
-                b.Property<double>("Volatility")
-                    .HasColumnType("REAL")
-                    .HasColumnName("volatility");
-
-                b.HasKey("QuestionId")
-                    .HasName("pk_question_ratings");
-
-                b.ToTable("question_ratings");
             });
 
         modelBuilder.Entity("Interview.Data.Model.QuestionSetRow", b =>

@@ -10,6 +10,21 @@ public partial class Format10 : Migration
     /// <inheritdoc />
     protected override void Up(MigrationBuilder migrationBuilder)
     {
+        migrationBuilder.DropTable(
+            name: "question_ratings");
+
+        migrationBuilder.DropColumn(
+            name: "option_ids",
+            table: "own_questions");
+
+        migrationBuilder.DropColumn(
+            name: "tracks_answer_revisions",
+            table: "nodes");
+
+        migrationBuilder.DropColumn(
+            name: "tracks_learner_revisions",
+            table: "nodes");
+
         migrationBuilder.AddColumn<long>(
             name: "renewed_at",
             table: "sign_ins",
@@ -44,5 +59,39 @@ public partial class Format10 : Migration
         migrationBuilder.DropColumn(
             name: "details",
             table: "emails");
+
+        migrationBuilder.AddColumn<string>(
+            name: "option_ids",
+            table: "own_questions",
+            type: "TEXT",
+            nullable: true);
+
+        migrationBuilder.AddColumn<bool>(
+            name: "tracks_answer_revisions",
+            table: "nodes",
+            type: "INTEGER",
+            nullable: false,
+            defaultValue: false);
+
+        migrationBuilder.AddColumn<bool>(
+            name: "tracks_learner_revisions",
+            table: "nodes",
+            type: "INTEGER",
+            nullable: false,
+            defaultValue: false);
+
+        migrationBuilder.CreateTable(
+            name: "question_ratings",
+            columns: table => new
+            {
+                question_id = table.Column<string>(type: "TEXT", nullable: false),
+                deviation = table.Column<double>(type: "REAL", nullable: false),
+                value = table.Column<double>(type: "REAL", nullable: false),
+                volatility = table.Column<double>(type: "REAL", nullable: false)
+            },
+            constraints: table =>
+            {
+                table.PrimaryKey("pk_question_ratings", x => x.question_id);
+            });
     }
 }

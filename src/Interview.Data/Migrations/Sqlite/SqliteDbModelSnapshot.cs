@@ -1897,14 +1897,6 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasColumnType("INTEGER")
                     .HasColumnName("seen_at");
 
-                b.Property<bool>("TracksAnswerRevisions")
-                    .HasColumnType("INTEGER")
-                    .HasColumnName("tracks_answer_revisions");
-
-                b.Property<bool>("TracksLearnerRevisions")
-                    .HasColumnType("INTEGER")
-                    .HasColumnName("tracks_learner_revisions");
-
                 b.HasKey("Id")
                     .HasName("pk_nodes");
 
@@ -2000,10 +1992,6 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                 b.Property<string>("IncompleteSource")
                     .HasColumnType("TEXT")
                     .HasColumnName("incomplete_source");
-
-                b.Property<string>("OptionIds")
-                    .HasColumnType("TEXT")
-                    .HasColumnName("option_ids");
 
                 b.Property<Guid>("OwnerId")
                     .HasColumnType("TEXT")
@@ -2188,30 +2176,6 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasDatabaseName("ix_problem_reports_closed_at_item_at");
 
                 b.ToTable("problem_reports");
-            });
-
-        modelBuilder.Entity("Interview.Data.Model.QuestionRatingRow", b =>
-            {
-                b.Property<string>("QuestionId")
-                    .HasColumnType("TEXT")
-                    .HasColumnName("question_id");
-
-                b.Property<double>("Deviation")
-                    .HasColumnType("REAL")
-                    .HasColumnName("deviation");
-
-                b.Property<double>("Value")
-                    .HasColumnType("REAL")
-                    .HasColumnName("value");
-
-                b.Property<double>("Volatility")
-                    .HasColumnType("REAL")
-                    .HasColumnName("volatility");
-
-                b.HasKey("QuestionId")
-                    .HasName("pk_question_ratings");
-
-                b.ToTable("question_ratings");
             });
 
         modelBuilder.Entity("Interview.Data.Model.QuestionSetRow", b =>

@@ -181,7 +181,7 @@ internal sealed partial class SqlParser(LineReader line, SqlSchema schema)
         return values;
     }
 
-    /// <summary>Reads a RETURNING clause, if any. Earlier releases needed "or continue", which is skipped.</summary>
+    /// <summary>Reads a RETURNING clause, if any. It skips "or continue", which shared links can have.</summary>
     private List<string>? ReadEnding()
     {
         List<string>? columns = null;

@@ -41,7 +41,7 @@ internal sealed class LostUpdateScenario : IPlayableScenario, IHasDisplayNames
             Style, "Write style", "How a client adds 1.",
             ["read-then-write", Atomic, CompareAndSet, RowLock, PostgreSql, MySql])
         {
-            LegacyValues = [PostgreSql, MySql],
+            UnlistedValues = [PostgreSql, MySql],
         },
         new OneOf(
             View, "View",

@@ -29,9 +29,6 @@ internal sealed class InterviewPlanEndpoints(
 
     public const string Title = "Your interview plan";
 
-    /// <summary>The pseudo quiz slug of sessions that were started by plans in data format 2.</summary>
-    public const string QuizSlug = "plan";
-
     /// <summary>The maximum number of days from today to an interview.</summary>
     public const int MaxDaysAhead = 366;
 

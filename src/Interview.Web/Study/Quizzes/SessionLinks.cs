@@ -7,6 +7,9 @@ namespace Interview.Web.Study.Quizzes;
 /// <summary>The URLs of the pages around a session.</summary>
 internal static class SessionLinks
 {
+    /// <summary>What a session has instead of a quiz's slug, if a plan started it in data format 2.</summary>
+    private const string PlanSlug = "plan";
+
     public static string GetResultUrl(string quiz, Guid session) => $"/quiz/{quiz}/{session}/result";
 
     /// <summary>Gets the URL of a finished session's review.</summary>
@@ -24,7 +27,7 @@ internal static class SessionLinks
         { Wishes.ReturnUrl: { } url } => (url, "Keep practicing"),
         { Wishes.Questions.IsEmpty: false } => ("/", "Back to Today"),
         { Quiz: PracticeSessions.Slug } => ("/practice", "Keep practicing"),
-        { Quiz: InterviewPlanEndpoints.QuizSlug } => (InterviewPlanEndpoints.Url, "Back to your plan"),
+        { Quiz: PlanSlug } => (InterviewPlanEndpoints.Url, "Back to your plan"),
         { Quiz: var slug } when TrialRuns.IsTrial(slug) => ($"/quiz/{slug}", "Back to the question set"),
         _ => ($"/quiz/{session.Quiz}", "Back to the quiz"),
     };

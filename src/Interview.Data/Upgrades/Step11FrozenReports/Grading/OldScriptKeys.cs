@@ -5,7 +5,7 @@ using Interview.Questions.Scripts;
 
 namespace Interview.Data.Upgrades.FrozenReports.Grading;
 
-/// <summary>The keys of a stored script that <see cref="ScriptReader"/> accepts, but ignores.</summary>
+/// <summary>The keys of a stored script that <see cref="ScriptReader"/> doesn't read.</summary>
 internal sealed class OldScriptKeys
 {
     private readonly MockInterview _mock;

@@ -26,8 +26,7 @@ internal static class CandidateQueryString
 
     public static CandidateQuery Parse(string? show, string? search, string? sort, string? page)
     {
-        // Earlier releases linked to the order from A to Z as "-candidate".
-        var key = sort == "-candidate" ? "name" : sort ?? "";
+        var key = sort ?? "";
         var order = Orders.GetValueOrDefault(key.TrimStart('-'));
         return new CandidateQuery
         {
