@@ -1,5 +1,4 @@
 using System.Diagnostics.Metrics;
-using Interview.Data.Sessions;
 
 namespace Interview.Data;
 
@@ -15,9 +14,10 @@ public static class DataMeter
         "interview.answers.saved", "{answer}", "Committed answers.");
 
     /// <summary>Counts the answer if it was saved, and returns the result unchanged.</summary>
-    internal static AnswerResult RecordAnswer(AnswerResult result)
+    internal static Result<T> RecordAnswer<T>(Result<T> result)
+        where T : notnull
     {
-        if (result.Outcome == AnswerOutcome.Saved)
+        if (result.Refusal is null)
         {
             SavedAnswers.Add(1);
         }

@@ -16,9 +16,9 @@ public sealed class AccountMerges(ITransactionRunner transactions, SignIns signI
     /// <param name="kept">The account to keep, and one of its sign-ins.</param>
     /// <param name="other">The account to delete, and one of its sign-ins.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<AccountOutcome> Merge(
+    public Task<Result<Done>> Merge(
         (Guid Account, Guid SignIn) kept, (Guid Account, Guid SignIn) other, CancellationToken cancel = default) =>
-        transactions.Run(async db =>
+        transactions.Run<Result<Done>>(async db =>
         {
             var to = kept.Account;
             var from = other.Account;
@@ -29,13 +29,13 @@ public sealed class AccountMerges(ITransactionRunner transactions, SignIns signI
 
             if (to == from)
             {
-                return AccountOutcome.SameAccount;
+                return new AccountRefusal.SameAccount();
             }
 
             if (!await signIns.QueryActive(db, to).AnyAsync(row => row.Id == kept.SignIn)
                 || !await signIns.QueryActive(db, from).AnyAsync(row => row.Id == other.SignIn))
             {
-                return AccountOutcome.NotSignedIn;
+                return new AccountRefusal.NotSignedIn();
             }
 
             var both = await db.Accounts.Where(row => row.Id == to || row.Id == from).ToDictionaryAsync(row => row.Id);
@@ -45,7 +45,7 @@ public sealed class AccountMerges(ITransactionRunner transactions, SignIns signI
             await UserActions.SignOut(db, to);
             await UserActions.WriteAuditEntry(db, UserAction.Merge, account: to, by: to, now);
             await MergeLog.AddFormerId(db, to, from, now);
-            return AccountOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     /// <summary>Moves the rows of the account being merged away, then deletes it.</summary>

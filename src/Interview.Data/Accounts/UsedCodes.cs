@@ -16,17 +16,17 @@ public sealed class UsedCodes(ITransactionRunner transactions, TimeProvider time
 
     /// <summary>Marks a valid code as used. Only one of several concurrent calls succeeds.</summary>
     /// <param name="code">The code as it was typed.</param>
-    public async Task<AccountOutcome> Use(Guid account, string code, CancellationToken cancel = default)
+    public async Task<Result<Done>> Use(Guid account, string code, CancellationToken cancel = default)
     {
         if (!int.TryParse(code, NumberStyles.None, CultureInfo.InvariantCulture, out var number))
         {
-            return AccountOutcome.InvalidCode;
+            return new AccountRefusal.InvalidCode();
         }
 
         return await transactions.Run(db => MarkUsed(db, account, number), cancel);
     }
 
-    private async Task<AccountOutcome> MarkUsed(InterviewDb db, Guid account, int number)
+    private async Task<Result<Done>> MarkUsed(InterviewDb db, Guid account, int number)
     {
         // Stored as a number, so 012345 and 12345 are the same code.
         var code = number.ToString(CultureInfo.InvariantCulture);
@@ -41,7 +41,7 @@ public sealed class UsedCodes(ITransactionRunner transactions, TimeProvider time
             VALUES ({account}, {code}, {Name}, {at})
             ON CONFLICT DO NOTHING
             """);
-        return added == 1 ? AccountOutcome.Succeeded : AccountOutcome.CodeAlreadyUsed;
+        return added == 1 ? new Done() : new AccountRefusal.CodeAlreadyUsed();
     }
 
     /// <summary>Formats Unix seconds, which have ten digits until 2286, so the strings sort chronologically.</summary>

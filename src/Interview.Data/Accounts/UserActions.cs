@@ -15,15 +15,15 @@ public sealed class UserActions(ITransactionRunner transactions, TimeProvider ti
     /// <summary>Creates an account with a confirmed address, and with no way to sign in yet.</summary>
     /// <param name="by">The operator; null for a command on the server.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    /// <returns>The account's ID, or null if the email address is already registered.</returns>
-    public Task<Guid?> Add(string email, Guid? by, CancellationToken cancel = default) => transactions.Run(
-        async db =>
+    /// <returns>The account's ID.</returns>
+    public Task<Result<Guid>> Add(string email, Guid? by, CancellationToken cancel = default) =>
+        transactions.Run<Result<Guid>>(async db =>
         {
             var now = time.GetNow();
             var normalized = UserDirectory.NormalizeEmail(email);
             if (await db.Accounts.AnyAsync(account => account.NormalizedEmail == normalized))
             {
-                return (Guid?)null;
+                return new AccountRefusal.EmailTaken();
             }
 
             var id = Guid.CreateVersion7(now);
@@ -39,23 +39,22 @@ public sealed class UserActions(ITransactionRunner transactions, TimeProvider ti
             });
             await WriteAuditEntry(db, UserAction.Add, id, by, now);
             return id;
-        },
-        cancel);
+        }, cancel);
 
     /// <summary>
     /// Performs and logs an action on an account. Exports and resets happen elsewhere and are only logged.
     /// </summary>
     /// <param name="by">The operator; null for a command on the server.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<AccountOutcome> Perform(
+    public Task<Result<Done>> Perform(
         UserAction action, Guid account, Guid? by, CancellationToken cancel = default) =>
-        transactions.Run(async db =>
+        transactions.Run<Result<Done>>(async db =>
         {
             await db.LockUser(account);
             var removesAccess = action is UserAction.Block or UserAction.Delete or UserAction.RemoveOperator;
             if (by == account && removesAccess)
             {
-                return AccountOutcome.SelfLockout;
+                return new AccountRefusal.SelfLockout();
             }
 
             if (FindRefusal(action, await db.Accounts.SingleOrDefaultAsync(row => row.Id == account)) is { } refusal)
@@ -72,7 +71,7 @@ public sealed class UserActions(ITransactionRunner transactions, TimeProvider ti
             var now = time.GetNow();
             await Apply(db, action, account, now);
             await WriteAuditEntry(db, action, account, by, now);
-            return AccountOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     /// <summary>Applies an action without validating it or writing an audit entry.</summary>
@@ -121,11 +120,13 @@ public sealed class UserActions(ITransactionRunner transactions, TimeProvider ti
         await LearnerTables.Delete(db, user, now);
     }
 
-    private static AccountOutcome? FindRefusal(UserAction action, Account? account) => (action, account) switch
+    private static Refusal? FindRefusal(UserAction action, Account? account) => (action, account) switch
     {
-        (_, null) => AccountOutcome.NotFound,
-        (UserAction.MakeOperator or UserAction.ConfirmEmail, { Email: null }) => AccountOutcome.NoEmail,
-        (UserAction.MakeOperator, { EmailConfirmed: false }) => AccountOutcome.UnconfirmedEmail,
+        (_, null) => new Refusal.NotFound(),
+        (UserAction.MakeOperator or UserAction.ConfirmEmail, { Email: null }) =>
+            new AccountRefusal.NoEmail(account.Id),
+        (UserAction.MakeOperator, { EmailConfirmed: false, Email: { } email }) =>
+            new AccountRefusal.UnconfirmedEmail(email),
         _ => null,
     };
 

@@ -129,16 +129,17 @@ public sealed class SavedItemStore(
         MaxNoteLength * Math.Max(1, (int)Math.Ceiling((double)(saved?.Length ?? 0) / MaxNoteLength));
 
     /// <summary>Saves a note, replacing any previous one. Blank text deletes the note.</summary>
-    public Task<NoteOutcome> SaveNote(Guid user, string item, string note, CancellationToken cancel = default) =>
-        transactions.Run(
+    public Task<Result<Done>> SaveNote(Guid user, string item, string note, CancellationToken cancel = default) =>
+        transactions.Run<Result<Done>>(
             async db =>
             {
                 var saved = await db.SavedItems.Where(row => row.UserId == user && row.Item == item)
                     .Select(row => row.Note)
                     .SingleOrDefaultAsync();
-                if (note.Length > GetMaxNoteLength(saved))
+                var maxLength = GetMaxNoteLength(saved);
+                if (note.Length > maxLength)
                 {
-                    return NoteOutcome.TooLong;
+                    return new NoteRefusal.TooLong(note.Length, maxLength);
                 }
 
                 var text = string.IsNullOrWhiteSpace(note) ? null : note;
@@ -148,7 +149,7 @@ public sealed class SavedItemStore(
                     await DeletionLog.Add(db, DeletionKind.Note, user, time.GetNow(), item);
                 }
 
-                return NoteOutcome.Succeeded;
+                return new Done();
             },
             cancel);
 

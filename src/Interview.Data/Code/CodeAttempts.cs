@@ -20,17 +20,17 @@ public sealed class CodeAttempts(
     /// <summary>Saves judged code as an answer.</summary>
     /// <param name="code">The code, as it was typed.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public async Task<CodeAttemptOutcome> Record(
+    public async Task<Result<Done>> Record(
         Guid user, CodeQuestion exercise, string code, Verdict verdict, CancellationToken cancel = default)
     {
         if (verdict is Verdict.Refused or Verdict.Unknown)
         {
-            return CodeAttemptOutcome.NotJudged;
+            return new CodeAttemptRefusal.NotJudged();
         }
 
         if (exercise.Read(code).Response is not { } response)
         {
-            return CodeAttemptOutcome.InvalidCode;
+            return new CodeAttemptRefusal.InvalidCode();
         }
 
         return await transactions.Run(db => Add(db, user, exercise, response, verdict), cancel);
@@ -86,19 +86,19 @@ public sealed class CodeAttempts(
         return last.Try + 1;
     }
 
-    private async Task<CodeAttemptOutcome> Add(
+    private async Task<Result<Done>> Add(
         InterviewDb db, Guid user, CodeQuestion exercise, string response, Verdict verdict)
     {
         await db.LockUser(user);
         var last = await QueryNewestFirst(db, user, exercise.Id).FirstOrDefaultAsync();
         if (last is not null && last.Response == response && last.ContentHash == exercise.ContentHash)
         {
-            return CodeAttemptOutcome.Unchanged;
+            return new CodeAttemptRefusal.Unchanged();
         }
 
         if (!await db.Users.AnyAsync(row => row.Id == user))
         {
-            return CodeAttemptOutcome.NotFound;
+            return new Refusal.NotFound();
         }
 
         var now = time.GetNow();
@@ -122,6 +122,6 @@ public sealed class CodeAttempts(
             MovesSchedule = false,
             Verdict = verdict.Word(),
         });
-        return CodeAttemptOutcome.Succeeded;
+        return new Done();
     }
 }

@@ -5,16 +5,3 @@ namespace Interview.Data.Problems;
 /// <param name="Text">The reporter's description.</param>
 /// <param name="At">When it was sent.</param>
 public sealed record ProblemReport(Guid Id, string Item, ProblemKind Kind, string Text, DateTimeOffset At);
-
-/// <summary>The outcome of submitting a problem report.</summary>
-public enum ProblemOutcome
-{
-    /// <summary>The report was saved for curators.</summary>
-    Saved,
-
-    /// <summary>The text is empty or too long.</summary>
-    BadText,
-
-    /// <summary>The item already has the maximum number of open reports.</summary>
-    TooMany,
-}

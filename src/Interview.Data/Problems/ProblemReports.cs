@@ -15,12 +15,12 @@ public sealed class ProblemReports(
     internal const int MaxOpenPerItem = 50;
 
     /// <summary>Submits a problem report. A duplicate of an open report is stored only once.</summary>
-    public async Task<ProblemOutcome> Send(
+    public async Task<Result<Done>> Send(
         string item, ProblemKind kind, string text, CancellationToken cancel = default)
     {
         if (string.IsNullOrWhiteSpace(text) || text.Length > MaxTextLength)
         {
-            return ProblemOutcome.BadText;
+            return new ProblemRefusal.BadText(MaxTextLength);
         }
 
         return await transactions.Run(db => Add(db, item, kind, text), cancel);
@@ -57,17 +57,17 @@ public sealed class ProblemReports(
     private static IQueryable<ProblemReportRow> QueryOpen(InterviewDb db) =>
         db.ProblemReports.Where(row => row.ClosedAt == null);
 
-    private async Task<ProblemOutcome> Add(InterviewDb db, string item, ProblemKind kind, string text)
+    private async Task<Result<Done>> Add(InterviewDb db, string item, ProblemKind kind, string text)
     {
         var others = QueryOpen(db).Where(row => row.Item == item);
         if (await others.AnyAsync(row => row.Kind == kind && row.Text == text))
         {
-            return ProblemOutcome.Saved;
+            return new Done();
         }
 
         if (await others.CountAsync() >= MaxOpenPerItem)
         {
-            return ProblemOutcome.TooMany;
+            return new ProblemRefusal.TooMany();
         }
 
         var now = time.GetNow();
@@ -80,6 +80,6 @@ public sealed class ProblemReports(
             At = now,
         });
         await db.SaveChangesAsync();
-        return ProblemOutcome.Saved;
+        return new Done();
     }
 }

@@ -91,7 +91,7 @@ public sealed class OwnQuestions(
     /// <param name="questions">The questions returned by <see cref="Parse"/>.</param>
     /// <param name="pictures">The questions' images, keyed by file name.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<OwnQuestionOutcome> Add(
+    public Task<Result<Done>> Add(
         Guid user,
         IReadOnlyCollection<Question> questions,
         IReadOnlyDictionary<string, ReadOnlyMemory<byte>> pictures,
@@ -114,14 +114,14 @@ public sealed class OwnQuestions(
     /// <summary>Saves questions that have no new images.</summary>
     /// <param name="questions">The questions returned by <see cref="Parse"/>.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<OwnQuestionOutcome> Add(
+    public Task<Result<Done>> Add(
         Guid user, IReadOnlyCollection<Question> questions, CancellationToken cancel = default) =>
         Add(user, questions, ImmutableDictionary<string, ReadOnlyMemory<byte>>.Empty, cancel);
 
     /// <summary>Updates a question's source.</summary>
     /// <param name="question">The updated question returned by <see cref="Parse"/>.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public async Task<OwnQuestionOutcome> Update(Guid user, Question question, CancellationToken cancel = default)
+    public async Task<Result<Done>> Update(Guid user, Question question, CancellationToken cancel = default)
     {
         var key = ParseKey(question.Id);
         var now = time.GetNow();
@@ -131,7 +131,7 @@ public sealed class OwnQuestions(
                 .SetProperty(row => row.Source, question.Source)
                 .SetProperty(row => row.ContentHash, question.ContentHash)
                 .SetProperty(row => row.ChangedAt, now)), cancel);
-        return updated == 1 ? OwnQuestionOutcome.Succeeded : OwnQuestionOutcome.NotFound;
+        return updated == 1 ? new Done() : new OwnQuestionRefusal.Unavailable();
     }
 
     /// <summary>Deletes a learner's custom questions. Past answers and their question snapshots are kept.</summary>
@@ -204,7 +204,7 @@ public sealed class OwnQuestions(
         return FormatId(key) == id ? key : null;
     }
 
-    private static async Task<OwnQuestionOutcome> AddRows(
+    private static async Task<Result<Done>> AddRows(
         InterviewDb db,
         Guid user,
         List<OwnQuestionRow> rows,
@@ -215,29 +215,29 @@ public sealed class OwnQuestions(
         await db.LockUser(user);
         if (await QueryByOwner(db, user).CountAsync() + rows.Count > MaxQuestions)
         {
-            return OwnQuestionOutcome.TooManyQuestions;
+            return new OwnQuestionRefusal.TooManyQuestions(MaxQuestions);
         }
 
         if (!await db.Users.AnyAsync(row => row.Id == user))
         {
-            return OwnQuestionOutcome.NotFound;
+            return new OwnQuestionRefusal.Unavailable();
         }
 
         var keys = rows.ConvertAll(row => row.Id);
         if (await db.OwnQuestions.AnyAsync(row => keys.Contains(row.Id)))
         {
-            return OwnQuestionOutcome.AlreadyExists;
+            return new OwnQuestionRefusal.AlreadyExists();
         }
 
         if (!await OwnPictures.TrySave(db, user, rows.Select(row => row.Source), images, now))
         {
-            return OwnQuestionOutcome.ImagesTooLarge;
+            return new OwnQuestionRefusal.ImagesTooLarge(OwnPictures.MaxMegabytes);
         }
 
         // Undoing a deletion adds the questions again, with their old IDs.
         await DeletionLog.RemoveRange(db, DeletionKind.OwnQuestion, keys);
         db.OwnQuestions.AddRange(rows);
         await db.SaveChangesAsync();
-        return OwnQuestionOutcome.Succeeded;
+        return new Done();
     }
 }

@@ -19,12 +19,12 @@ internal sealed class AnswerRecorder(
 
     /// <summary>Commits an answer, or returns why it was rejected.</summary>
     /// <exception cref="DatabaseUnavailableException">Nothing was saved; it's safe to retry.</exception>
-    public async Task<AnswerResult> Record(Submission submission, CancellationToken cancel)
+    public async Task<Result<SavedAnswer>> Record(Submission submission, CancellationToken cancel)
     {
         try
         {
             var result = await Save(submission, cancel);
-            if (result.Outcome == AnswerOutcome.Closed)
+            if (result is SessionRefusal.Closed)
             {
                 // Time that's given back for an outage can reopen the session, so try once more.
                 await heartbeat.ConfirmDeadline(submission.Session, cancel);
@@ -93,43 +93,50 @@ internal sealed class AnswerRecorder(
         var current = lastAttempt?.ToGivenAnswer();
         var reading = question.Read(submission.Text);
         var isSettled = AnswerRules.IsSettled(session.Mode, question, current, item.IsShown);
-        if (AnswerRules.FindRejection(session, current, isSettled, submission, reading, now) is { } refusal)
+        var refusal = AnswerRules.FindRefusal(session, current, isSettled, submission, reading, now);
+
+        // A page retries when its response is lost, so report a duplicate as saved.
+        if (refusal is AnswerRefusal.AnsweredElsewhere { Kept: { } kept }
+            && AnswerRules.IsDuplicate(submission, reading, kept))
         {
-            return new GradedAnswer(snapshot, refusal with { IsSettled = isSettled }, Attempt: null);
+            return new GradedAnswer(snapshot, new SavedAnswer(kept, isSettled), Attempt: null);
+        }
+
+        if (refusal is not null)
+        {
+            return new GradedAnswer(snapshot, refusal, Attempt: null);
         }
 
         var attempt = CreateGradedAttempt(submission, session, item, question, reading.Response!, now);
-        var result = new AnswerResult(AnswerOutcome.Saved, attempt.ToGivenAnswer())
-        {
-            IsSettled = AnswerRules.IsSettled(session.Mode, question, attempt.ToGivenAnswer(), item.IsShown),
-        };
+        var answer = attempt.ToGivenAnswer();
+        var result = new SavedAnswer(answer, AnswerRules.IsSettled(session.Mode, question, answer, item.IsShown));
         return new GradedAnswer(snapshot, result, attempt);
     }
 
-    private async Task<AnswerResult> Save(Submission submission, CancellationToken cancel)
+    private async Task<Result<SavedAnswer>> Save(Submission submission, CancellationToken cancel)
     {
         var (result, drill) = await transactions.Run(db => TrySave(db, submission, graded: null), cancel);
-        while (result is null)
+        while (!result.HasValue)
         {
             var graded = Grade(drill!, submission);
             (result, drill) = await transactions.Run(db => TrySave(db, submission, graded), cancel);
         }
 
-        return result;
+        return result.Value;
     }
 
     /// <summary>
     /// Returns the result, or else a drill for the caller to grade first: that runs a simulation, which is too slow for
     /// a transaction.
     /// </summary>
-    private async Task<(AnswerResult? Result, ItemSnapshot? Drill)> TrySave(
+    private async Task<(Result<SavedAnswer>? Result, ItemSnapshot? Drill)> TrySave(
         InterviewDb db, Submission submission, GradedAnswer? graded)
     {
         await db.LockSession(submission.Session);
         var asked = await _queries.FindItem(db, submission.User, submission.Session, submission.Index);
         if (asked is not var (session, item))
         {
-            return (new AnswerResult(AnswerOutcome.NotFound, null), null);
+            return (new Refusal.NotFound(), null);
         }
 
         var lastAttempt = await _queries.FindLastAttempt(db, submission.Session, submission.Index);
@@ -152,7 +159,7 @@ internal sealed class AnswerRecorder(
         return (graded.Result, null);
     }
 
-    private sealed record GradedAnswer(ItemSnapshot Snapshot, AnswerResult Result, AttemptRow? Attempt);
+    private sealed record GradedAnswer(ItemSnapshot Snapshot, Result<SavedAnswer> Result, AttemptRow? Attempt);
 
     private sealed record ItemSnapshot(
         SessionRow Session, SessionItemRow Item, Question Question, AttemptRow? LastAttempt, DateTimeOffset Now)

@@ -10,12 +10,12 @@ internal static class AnswerRules
 {
     private const string InvalidConfidenceMessage = "Say how sure you are, then submit again.";
 
-    /// <summary>Returns the result to show instead of saving, or null if the answer should be saved.</summary>
+    /// <summary>Returns the reason not to save an answer, or null if it should be saved.</summary>
     /// <param name="current">The item's current answer, if any.</param>
     /// <param name="isSettled">Whether the item takes no more tries.</param>
     /// <param name="reading">The parsed submission.</param>
     /// <param name="now">The server's time.</param>
-    public static AnswerResult? FindRejection(
+    public static Refusal? FindRefusal(
         SessionRow session,
         GivenAnswer? current,
         bool isSettled,
@@ -25,26 +25,27 @@ internal static class AnswerRules
     {
         if (!session.AcceptsAnswer(submission.ReceivedAt ?? now, now))
         {
-            return new AnswerResult(AnswerOutcome.Closed, current);
+            return new SessionRefusal.Closed();
         }
 
         var expectedTry = (current?.Try ?? 0) + 1;
         if (submission.Try != expectedTry || isSettled)
         {
-            // A page retries when its response is lost, so report a duplicate as saved.
-            var isDuplicate = IsDuplicate(submission, reading, current);
-            return new AnswerResult(isDuplicate ? AnswerOutcome.Saved : AnswerOutcome.AnsweredElsewhere, current);
+            return new AnswerRefusal.AnsweredElsewhere(current);
         }
 
         if (reading.Problem is not null)
         {
-            return new AnswerResult(AnswerOutcome.Unreadable, current, reading.Problem);
+            return new AnswerRefusal.Unreadable(reading.Problem);
         }
 
         // Reject repeats only where tries count: an exam accepts the same answer with a new confidence.
-        var repeats = session.Mode != QuizMode.Exam && IsSame(reading, current);
-        var problem = repeats ? AnswerResult.UnchangedMessage : ValidateConfidence(submission.Confidence);
-        return problem is null ? null : new AnswerResult(AnswerOutcome.Unreadable, current, problem);
+        if (session.Mode != QuizMode.Exam && IsSame(reading, current))
+        {
+            return new AnswerRefusal.Unchanged();
+        }
+
+        return ValidateConfidence(submission.Confidence) is { } problem ? new AnswerRefusal.Unreadable(problem) : null;
     }
 
     /// <summary>Determines whether an item accepts no more tries, so the correct answer can be revealed.</summary>
@@ -84,8 +85,9 @@ internal static class AnswerRules
     public static string? ValidateConfidence(Confidence? confidence) =>
         confidence is { } value && !Enum.IsDefined(value) ? InvalidConfidenceMessage : null;
 
-    private static bool IsDuplicate(Submission submission, ResponseReading reading, GivenAnswer? current) =>
-        submission.Try == current?.Try
+    /// <summary>Determines whether a submission is the one that was saved as the current answer.</summary>
+    public static bool IsDuplicate(Submission submission, ResponseReading reading, GivenAnswer current) =>
+        submission.Try == current.Try
         && submission.Confidence == current.Confidence
         && IsSame(reading, current);
 

@@ -15,17 +15,17 @@ public sealed class PracticeCards(ITransactionRunner transactions, TimeProvider 
     private static readonly TimeSpan MaxAnswerAge = TimeSpan.FromDays(30);
 
     /// <summary>Commits an answer to a question of the bank; it may be answered any number of times.</summary>
-    public Task<AnswerResult> Answer(
+    public Task<Result<GivenAnswer>> Answer(
         Guid user, Question question, string submitted, Confidence? confidence, CancellationToken cancel = default) =>
         Answer(user, question, new CardAnswer(submitted, Hints: 0, confidence), cancel);
 
     /// <summary>Commits an answer that may have followed hints, or was revealed.</summary>
-    public Task<AnswerResult> Answer(
+    public Task<Result<GivenAnswer>> Answer(
         Guid user, Question question, CardAnswer answer, CancellationToken cancel = default) =>
         RecordAnswer(user, question, answer, offline: null, cancel);
 
     /// <summary>Saves a try that was made offline. A retry with the same ID is counted only once.</summary>
-    public Task<AnswerResult> AnswerOffline(
+    public Task<Result<GivenAnswer>> AnswerOffline(
         Guid user, Question question, CardAnswer answer, OfflineAttempt offline, CancellationToken cancel = default) =>
         RecordAnswer(user, question, answer, offline, cancel);
 
@@ -39,14 +39,14 @@ public sealed class PracticeCards(ITransactionRunner transactions, TimeProvider 
         return text is null ? new ResponseReading(AttemptRow.GaveUp, Problem: null) : question.ReadStrictly(text);
     }
 
-    private async Task<AnswerResult> RecordAnswer(
+    private async Task<Result<GivenAnswer>> RecordAnswer(
         Guid user, Question question, CardAnswer answer, OfflineAttempt? offline, CancellationToken cancel)
     {
         var reading = ReadResponse(question, answer.Text);
         var problem = reading.Problem ?? AnswerRules.ValidateConfidence(answer.Confidence);
         if (problem is not null)
         {
-            return new AnswerResult(AnswerOutcome.Unreadable, null, problem);
+            return new AnswerRefusal.Unreadable(problem);
         }
 
         var now = time.GetNow();
@@ -75,14 +75,14 @@ public sealed class PracticeCards(ITransactionRunner transactions, TimeProvider 
         return DataMeter.RecordAnswer(result);
     }
 
-    private async Task<AnswerResult> SaveOffline(
+    private async Task<Result<GivenAnswer>> SaveOffline(
         InterviewDb db, Question question, AttemptRow attempt, Guid? previousId)
     {
         // Two tabs may send the same attempt at the same moment.
         await db.LockUser(attempt.UserId);
         if (await db.Attempts.AnyAsync(row => row.Id == attempt.Id))
         {
-            return new AnswerResult(AnswerOutcome.AnsweredElsewhere, null);
+            return new AnswerRefusal.AlreadySaved();
         }
 
         if (previousId is null)
@@ -94,7 +94,7 @@ public sealed class PracticeCards(ITransactionRunner transactions, TimeProvider 
             && row.UserId == attempt.UserId && row.ContentHash == attempt.ContentHash && row.Seed == attempt.Seed);
         if (previous is null)
         {
-            return new AnswerResult(AnswerOutcome.NotFound, null);
+            return new Refusal.NotFound();
         }
 
         // A device may hold unsent retries of any kind of question, from a page that an earlier release saved.
@@ -103,7 +103,7 @@ public sealed class PracticeCards(ITransactionRunner transactions, TimeProvider 
             || AnswerRules.IsAccepted(question, previous.ToGivenAnswer());
         if (isSettled)
         {
-            return new AnswerResult(AnswerOutcome.Closed, null);
+            return new AnswerRefusal.NoTriesLeft();
         }
 
         // An answer's tries share its time, which keeps them together in the log.
@@ -111,11 +111,11 @@ public sealed class PracticeCards(ITransactionRunner transactions, TimeProvider 
     }
 
     /// <summary>Saves an attempt, after deducting for its hints and earlier tries.</summary>
-    private async Task<AnswerResult> Save(InterviewDb db, Question question, AttemptRow attempt)
+    private async Task<Result<GivenAnswer>> Save(InterviewDb db, Question question, AttemptRow attempt)
     {
         if (!await db.Users.AnyAsync(row => row.Id == attempt.UserId))
         {
-            return new AnswerResult(AnswerOutcome.NotFound, null);
+            return new Refusal.NotFound();
         }
 
         if (time.GetNow() - attempt.At >= AnswerRevision.MinAge)
@@ -129,6 +129,6 @@ public sealed class PracticeCards(ITransactionRunner transactions, TimeProvider 
         };
         await QuestionSnapshots.Save(db, question);
         await AttemptLog.Add(db, credited);
-        return new AnswerResult(AnswerOutcome.Saved, credited.ToGivenAnswer());
+        return credited.ToGivenAnswer();
     }
 }

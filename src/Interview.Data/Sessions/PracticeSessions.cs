@@ -57,21 +57,21 @@ public sealed class PracticeSessions(
     /// <summary>Appends a question to a session.</summary>
     /// <param name="session">The session, as it was when the question was chosen.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<SessionOutcome> Ask(
+    public Task<Result<Done>> Ask(
         Guid user, Session session, ChosenQuestion next, CancellationToken cancel = default) =>
-        transactions.Run(async db =>
+        transactions.Run<Result<Done>>(async db =>
         {
             await db.LockSession(session.Id);
             var index = session.Items.Length;
             var isLastItemOpen = session.Items is [.., { IsSettled: false, CanBeAnswered: true }];
             if (isLastItemOpen)
             {
-                return SessionOutcome.NotAnswered;
+                return new SessionRefusal.NotAnswered();
             }
 
             if (!HasRoom(session, next))
             {
-                return SessionOutcome.NoQuestionsLeft;
+                return new SessionRefusal.NoQuestionsLeft();
             }
 
             if (!await db.Sessions.WhereRunning(user, time.GetNow()).AnyAsync(row => row.Id == session.Id))
@@ -81,19 +81,19 @@ public sealed class PracticeSessions(
 
             if (await db.SessionItems.AnyAsync(item => item.SessionId == session.Id && item.Index == index))
             {
-                return SessionOutcome.AlreadyAsked;
+                return new SessionRefusal.AlreadyAsked();
             }
 
             db.MarkLearnerChanged(user);
             await Add(db, session.Id, index, next);
             await db.Sessions.Where(row => row.Id == session.Id)
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Position, index));
-            return SessionOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     /// <summary>Records a hint.</summary>
-    public Task<SessionOutcome> RecordHint(Guid user, Guid session, int index, CancellationToken cancel = default) =>
-        transactions.Run(async db =>
+    public Task<Result<Done>> RecordHint(Guid user, Guid session, int index, CancellationToken cancel = default) =>
+        transactions.Run<Result<Done>>(async db =>
         {
             var updated = await QueryOpenItem(db, user, session, index)
                 .Where(item => item.Hints < MaxHints)
@@ -101,33 +101,22 @@ public sealed class PracticeSessions(
             if (updated == 1)
             {
                 db.MarkLearnerChanged(user);
-                return SessionOutcome.Succeeded;
+                return new Done();
             }
 
             if (await _queries.FindItem(db, user, session, index) is not var (row, asked))
             {
-                return SessionOutcome.NotFound;
+                return new Refusal.NotFound();
             }
 
-            return FindHelpRefusal(row, asked, time.GetNow()) ?? SessionOutcome.NoHintsLeft;
+            return FindHelpRefusal(row, asked, time.GetNow()) ?? new SessionRefusal.NoHintsLeft();
         }, cancel);
 
     /// <summary>Reveals the answer, which ends the item's tries, and returns an updated copy of the item.</summary>
     /// <remarks>Revealing without trying first counts as a wrong answer in the review schedule.</remarks>
-    /// <returns>Null if it was refused or the copy is outdated. Then the session has to be reloaded.</returns>
-    public async Task<SessionItem?> Reveal(
-        Guid user, Guid session, SessionItem item, CancellationToken cancel = default)
-    {
-        var stored = await transactions.Run(db => SaveShown(db, user, session, item.Index), cancel);
-        if (stored.Value is null)
-        {
-            return null;
-        }
-
-        var (row, lastTry) = stored.Value.Value;
-        var isCurrent = row.Draft is null && row.Hints == item.Hints && lastTry == item.Answer?.Try;
-        return isCurrent ? item with { IsSettled = true } : null;
-    }
+    public Task<Result<RevealedItem>> Reveal(
+        Guid user, Guid session, SessionItem item, CancellationToken cancel = default) =>
+        transactions.Run(db => SaveShown(db, user, session, item), cancel);
 
     /// <summary>
     /// Returns the IDs of questions open in the learner's other sessions, to avoid duplicate reviews.
@@ -181,19 +170,19 @@ public sealed class PracticeSessions(
     }
 
     /// <summary>Returns the reason why an item offers neither a hint nor its answer, if there is one.</summary>
-    private static SessionOutcome? FindHelpRefusal(SessionRow session, SessionItemRow item, DateTimeOffset now)
+    private static SessionRefusal? FindHelpRefusal(SessionRow session, SessionItemRow item, DateTimeOffset now)
     {
         if (session.Mode == QuizMode.Exam)
         {
-            return SessionOutcome.WrongMode;
+            return new SessionRefusal.WrongMode();
         }
 
         if (item.IsShown)
         {
-            return SessionOutcome.AlreadyRevealed;
+            return new SessionRefusal.AlreadyRevealed();
         }
 
-        return session.EndedAt(now) is null ? null : SessionOutcome.Closed;
+        return session.EndedAt(now) is null ? null : new SessionRefusal.Closed();
     }
 
     private static AttemptRow CreateGiveUpAttempt(SessionRow session, SessionItemRow item, DateTimeOffset now)
@@ -203,21 +192,20 @@ public sealed class PracticeSessions(
         return AnswerRecorder.CreateAttempt(submission, session, item, AttemptRow.GaveUp, score: 0, now);
     }
 
-    /// <summary>Marks the answer as revealed, and returns the item as it was before.</summary>
-    private async Task<SessionCommandResult<(SessionItemRow Item, int? LastTry)?>> SaveShown(
-        InterviewDb db, Guid user, Guid session, int index)
+    private async Task<Result<RevealedItem>> SaveShown(InterviewDb db, Guid user, Guid session, SessionItem copy)
     {
+        var index = copy.Index;
         await db.LockSession(session);
         var now = time.GetNow();
         var asked = await _queries.FindItem(db, user, session, index);
         if (asked is not var (row, item))
         {
-            return new(SessionOutcome.NotFound);
+            return new Refusal.NotFound();
         }
 
         if (FindHelpRefusal(row, item, now) is { } refusal)
         {
-            return new(refusal);
+            return refusal;
         }
 
         db.MarkLearnerChanged(user);
@@ -229,7 +217,8 @@ public sealed class PracticeSessions(
             await AttemptLog.Add(db, CreateGiveUpAttempt(row, item, now));
         }
 
-        return new(SessionOutcome.Succeeded, (item, lastAttempt?.Try));
+        var isCurrent = item.Draft is null && item.Hints == copy.Hints && lastAttempt?.Try == copy.Answer?.Try;
+        return new RevealedItem(isCurrent ? copy with { IsSettled = true } : null);
     }
 
     private IQueryable<SessionItemRow> QueryOpenItem(InterviewDb db, Guid user, Guid session, int index)

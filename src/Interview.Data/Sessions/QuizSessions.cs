@@ -57,11 +57,11 @@ public sealed class QuizSessions(
     public Task<ImmutableArray<Session>> ListRunning(Guid user, CancellationToken cancel = default) =>
         _reader.ListRunning(user, cancel);
 
-    /// <summary>Validates and commits an answer, and returns the outcome.</summary>
+    /// <summary>Validates and commits an answer.</summary>
     /// <param name="submission">The unvalidated submission.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <exception cref="DatabaseUnavailableException">Nothing was saved; it's safe to retry.</exception>
-    public Task<AnswerResult> Answer(Submission submission, CancellationToken cancel = default)
+    public Task<Result<SavedAnswer>> Answer(Submission submission, CancellationToken cancel = default)
     {
         // Record the arrival time before the answer waits in the session's write queue.
         var received = submission with { ReceivedAt = submission.ReceivedAt ?? time.GetNow() };
@@ -69,26 +69,26 @@ public sealed class QuizSessions(
     }
 
     /// <summary>Saves the learner's position in a running session.</summary>
-    public Task<SessionOutcome> MoveTo(Guid user, Guid session, int index, CancellationToken cancel = default) =>
+    public Task<Result<Done>> MoveTo(Guid user, Guid session, int index, CancellationToken cancel = default) =>
         SaveProgress(session, db => MoveTo(db, user, session, index), cancel);
 
     /// <summary>Flags or unflags an item of a running session for review.</summary>
-    public Task<SessionOutcome> Flag(
+    public Task<Result<Done>> Flag(
         Guid user, Guid session, int index, bool flagged, CancellationToken cancel = default) =>
         SaveProgress(session, db => Flag(db, user, session, index, flagged), cancel);
 
-    /// <summary>Deletes an item's answer in a running exam. Returns whether anything was deleted.</summary>
-    public Task<bool> ClearAnswer(Guid user, Guid session, int index, CancellationToken cancel = default) =>
+    /// <summary>Deletes an item's answer in a running exam.</summary>
+    public Task<Result<Done>> ClearAnswer(Guid user, Guid session, int index, CancellationToken cancel = default) =>
         SaveProgress(session, db => ClearAnswer(db, user, session, index), cancel);
 
     /// <summary>Ends a session, scoring unanswered questions as 0. The call is idempotent.</summary>
-    public async Task<SessionOutcome> Finish(Guid user, Guid session, CancellationToken cancel = default)
+    public async Task<Result<Done>> Finish(Guid user, Guid session, CancellationToken cancel = default)
     {
         await heartbeat.ConfirmDeadline(session, cancel);
-        var (outcome, hasCode) = await transactions.Run(db => Finish(db, user, session), cancel);
+        var (result, hasCode) = await transactions.Run(db => Finish(db, user, session), cancel);
         if (!hasCode)
         {
-            return outcome;
+            return result;
         }
 
         // If the judge is busy, a background service publishes the result later.
@@ -97,13 +97,13 @@ public sealed class QuizSessions(
             await transactions.Run(db => AttemptCompletion.TryPublish(db, session, time.GetNow()), cancel);
         }
 
-        return outcome;
+        return result;
     }
 
     private Task<T> SaveProgress<T>(Guid session, Func<InterviewDb, Task<T>> context, CancellationToken cancel) =>
         saves.Run(session, SaveKind.Progress, () => transactions.Run(context, cancel));
 
-    private async Task<SessionOutcome> MoveTo(InterviewDb db, Guid user, Guid session, int index)
+    private async Task<Result<Done>> MoveTo(InterviewDb db, Guid user, Guid session, int index)
     {
         // Raw SQL, because every "Next" runs this, and ExecuteUpdate can't be compiled ahead.
         var updated = await db.Database.ExecuteSqlAsync(
@@ -116,13 +116,13 @@ public sealed class QuizSessions(
         if (updated == 1)
         {
             db.MarkLearnerChanged(user);
-            return SessionOutcome.Succeeded;
+            return new Done();
         }
 
         return await db.ExplainRefusal(user, session, time.GetNow());
     }
 
-    private async Task<SessionOutcome> Flag(InterviewDb db, Guid user, Guid session, int index, bool flagged)
+    private async Task<Result<Done>> Flag(InterviewDb db, Guid user, Guid session, int index, bool flagged)
     {
         var running = db.Sessions.WhereRunning(user, time.GetNow());
         var updated = await db.SessionItems
@@ -133,24 +133,33 @@ public sealed class QuizSessions(
         if (updated == 1)
         {
             db.MarkLearnerChanged(user);
-            return SessionOutcome.Succeeded;
+            return new Done();
         }
 
         return await db.ExplainRefusal(user, session, time.GetNow());
     }
 
-    private async Task<bool> ClearAnswer(InterviewDb db, Guid user, Guid session, int index)
+    private async Task<Result<Done>> ClearAnswer(InterviewDb db, Guid user, Guid session, int index)
     {
         await db.LockSession(session);
-        var exams = db.Sessions.WhereRunning(user, time.GetNow()).Where(row => row.Mode == QuizMode.Exam);
-        var deleted = await db.Attempts
-            .Where(row => row.SessionId == session && row.Index == index && exams.Any(exam => exam.Id == session))
-            .ExecuteDeleteAsync();
+        var now = time.GetNow();
+        var running = await db.Sessions.WhereRunning(user, now).SingleOrDefaultAsync(row => row.Id == session);
+        if (running is null)
+        {
+            return await db.ExplainRefusal(user, session, now);
+        }
+
+        if (running.Mode != QuizMode.Exam)
+        {
+            return new SessionRefusal.WrongMode();
+        }
+
+        await db.Attempts.Where(row => row.SessionId == session && row.Index == index).ExecuteDeleteAsync();
         db.MarkLearnerChanged(user);
-        return deleted > 0;
+        return new Done();
     }
 
-    private async Task<(SessionOutcome Outcome, bool HasCode)> Finish(InterviewDb db, Guid user, Guid session)
+    private async Task<(Result<Done> Result, bool HasCode)> Finish(InterviewDb db, Guid user, Guid session)
     {
         var now = time.GetNow();
         var ended = await db.Sessions
@@ -162,10 +171,11 @@ public sealed class QuizSessions(
         {
             db.MarkLearnerChanged(user);
             var isPublished = await AttemptCompletion.TryPublish(db, session, now);
-            return (SessionOutcome.Succeeded, HasCode: !isPublished);
+            return (new Done(), HasCode: !isPublished);
         }
 
         var exists = await db.Sessions.AnyAsync(row => row.Id == session && row.UserId == user);
-        return (exists ? SessionOutcome.Succeeded : SessionOutcome.NotFound, HasCode: false);
+        Result<Done> result = exists ? new Done() : new Refusal.NotFound();
+        return (result, HasCode: false);
     }
 }

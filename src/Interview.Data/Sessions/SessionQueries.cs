@@ -15,11 +15,11 @@ internal static class SessionQueries
             && (session.Deadline == null || session.Deadline > now));
 
     /// <summary>Explains why a command on a running session matched no row.</summary>
-    public static async Task<SessionOutcome> ExplainRefusal(
+    public static async Task<Refusal> ExplainRefusal(
         this InterviewDb db, Guid user, Guid session, DateTimeOffset now)
     {
         var found = await db.Sessions.SingleOrDefaultAsync(row => row.Id == session && row.UserId == user);
-        return found?.EndedAt(now) is null ? SessionOutcome.NotFound : SessionOutcome.Closed;
+        return found?.EndedAt(now) is null ? new Refusal.NotFound() : new SessionRefusal.Closed();
     }
 
     /// <summary>Saves a locked session's deadline, end, and paused time.</summary>

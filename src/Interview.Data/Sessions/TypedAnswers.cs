@@ -54,7 +54,7 @@ public sealed class TypedAnswers(
     /// <param name="receivedAt">When the text first reached a node. Null means now.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>The current draft.</returns>
-    public async Task<SessionCommandResult<Draft>> Write(
+    public async Task<Result<Draft>> Write(
         Guid browser,
         Guid session,
         int index,
@@ -65,26 +65,26 @@ public sealed class TypedAnswers(
     {
         var arrival = receivedAt ?? time.GetNow();
         await heartbeat.ConfirmDeadline(session, cancel);
-        return await transactions.Run<SessionCommandResult<Draft>>(async db =>
+        return await transactions.Run<Result<Draft>>(async db =>
         {
             if (draft.Text.Length > MaxTextLength)
             {
-                return new(SessionOutcome.TextTooLong);
+                return new SessionRefusal.TextTooLong();
             }
 
             var asked = await Find(db, browser, session, index);
             if (asked is null)
             {
-                return new(SessionOutcome.NotFound);
+                return new Refusal.NotFound();
             }
 
             // In an exam, saving text that's too long would replace the last answer with one that can't count.
             if (IsTooLong(asked.Question, draft.Text))
             {
-                return new(SessionOutcome.TextTooLong);
+                return new SessionRefusal.TextTooLong();
             }
 
-            return new(SessionOutcome.Succeeded, await SaveDraft(db, asked, draft, submission, arrival));
+            return await SaveDraft(db, asked, draft, submission, arrival);
         }, cancel);
     }
 
@@ -93,34 +93,34 @@ public sealed class TypedAnswers(
     /// <param name="confidence">The learner's confidence, if given.</param>
     /// <param name="took">The additional time spent on the question.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<SessionOutcome> Annotate(
+    public Task<Result<Done>> Annotate(
         Guid user,
         Guid session,
         int index,
         Confidence? confidence,
         TimeSpan took,
         CancellationToken cancel = default) =>
-        saves.Run(session, SaveKind.Progress, () => transactions.Run(async db =>
+        saves.Run(session, SaveKind.Progress, () => transactions.Run<Result<Done>>(async db =>
         {
             if (await Find(db, user, session, index) is not var (row, item, _))
             {
-                return SessionOutcome.NotFound;
+                return new Refusal.NotFound();
             }
 
             if (row.Mode != QuizMode.Exam)
             {
-                return SessionOutcome.WrongMode;
+                return new SessionRefusal.WrongMode();
             }
 
             if (!row.AcceptsText(time.GetNow()))
             {
-                return SessionOutcome.Closed;
+                return new SessionRefusal.Closed();
             }
 
             var last = await DeleteAttempts(db, item);
             if (last is null)
             {
-                return SessionOutcome.NotAnswered;
+                return new SessionRefusal.NotAnswered();
             }
 
             var latestConfidence = confidence ?? last.Row.Confidence;
@@ -129,7 +129,7 @@ public sealed class TypedAnswers(
                 Confidence = row.AsksConfidence ? latestConfidence : null,
                 TookMs = (int)(last.Took + took).TotalMilliseconds,
             });
-            return SessionOutcome.Succeeded;
+            return new Done();
         }, cancel));
 
     private static bool IsTooLong(Question question, string text) =>

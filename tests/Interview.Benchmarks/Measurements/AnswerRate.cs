@@ -82,9 +82,9 @@ internal static class AnswerRate
                     var result = await Quizzes.Answer(
                         new Submission(User, session, index, 1, AnAnswer(question)!, Confidence: null), cancel);
                     times.Add(Stopwatch.GetElapsedTime(began).TotalMilliseconds);
-                    if (result.Outcome != AnswerOutcome.Saved)
+                    if (result is Refusal refusal)
                     {
-                        throw new NotMeasuredException($"An answer was not saved: {result.Outcome}.");
+                        throw new NotMeasuredException($"An answer was not saved: {refusal.Message}");
                     }
                 }
             }

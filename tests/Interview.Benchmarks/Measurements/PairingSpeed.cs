@@ -4,6 +4,7 @@ using Interview.Benchmarks.Apps;
 using Interview.Data.Accounts;
 using Interview.Data.Partners;
 using Interview.Data.Preferences;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Mocks.Sessions;
 using Interview.Practice;
 using Interview.Practice.Partners;
@@ -39,7 +40,7 @@ internal static class PairingSpeed
         {
             var user =
                 (await services.GetRequiredService<UserActions>().Add(
-                    $"{number}@example.org", by: null, cancel))!.Value;
+                    $"{number}@example.org", by: null, cancel)).Succeeded();
             await profiles.Save(user, new("Name", (InterviewLevel)LevelOf(number)) { IsAdult = true }, cancel);
             await profiles.SetAvailability(user, HoursOf(number, now), Zones[number % Zones.Length], cancel);
             await matchmaker.StartSearch(user, cancel: cancel);

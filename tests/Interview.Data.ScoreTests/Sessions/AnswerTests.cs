@@ -1,5 +1,6 @@
 using Interview.Data.Sessions;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Practice;
 
 namespace Interview.Data.ScoreTests.Sessions;
@@ -11,9 +12,8 @@ public abstract class AnswerTests(Database database)
     {
         var learner = await Learner.StartPractice(database);
 
-        var result = await learner.Answers(2, "0.50");
+        var result = (await learner.Answers(2, "0.50")).Succeeded();
 
-        Assert.Equal(AnswerOutcome.Saved, result.Outcome);
         Assert.Equal(new GivenAnswer(1, "0.5", 0.5, null, database.Clock.Now), result.Answer);
         await using var other = await database.Start();
         var sessions = (QuizSessions)other.GetService(typeof(QuizSessions))!;
@@ -29,7 +29,7 @@ public abstract class AnswerTests(Database database)
 
         var second = await learner.Answers(0, "1", attempt: 2);
 
-        Assert.Equal(first with { Outcome = AnswerOutcome.AnsweredElsewhere }, second);
+        Assert.Equal(new AnswerRefusal.AnsweredElsewhere(first.Succeeded().Answer), second);
     }
 
     [Fact]
@@ -38,10 +38,9 @@ public abstract class AnswerTests(Database database)
         var learner = await Learner.StartExam(database);
         await learner.Answers(0, "0");
 
-        var second = await learner.Answers(0, "1", attempt: 2);
+        var second = (await learner.Answers(0, "1", attempt: 2)).Succeeded();
 
-        Assert.Equal(AnswerOutcome.Saved, second.Outcome);
-        Assert.Equal((2, 1.0), (second.Answer!.Try, second.Answer.Score));
+        Assert.Equal((2, 1.0), (second.Answer.Try, second.Answer.Score));
         Assert.Equal(second.Answer, (await learner.GetSession()).Items[0].Answer);
     }
 
@@ -55,7 +54,7 @@ public abstract class AnswerTests(Database database)
 
         var stale = await learner.Answers(0, "1", attempt);
 
-        Assert.Equal(new AnswerResult(AnswerOutcome.AnsweredElsewhere, first.Answer), stale);
+        Assert.Equal(new AnswerRefusal.AnsweredElsewhere(first.Succeeded().Answer), stale);
     }
 
     [Theory]
@@ -68,7 +67,7 @@ public abstract class AnswerTests(Database database)
 
         var again = await learner.Answers(0, "0.50");
 
-        Assert.Equal(first, again);
+        Assert.Equal(first.Succeeded(), again.Succeeded());
     }
 
     [Fact]
@@ -79,9 +78,8 @@ public abstract class AnswerTests(Database database)
         var results = await Task.WhenAll(Enumerable.Range(0, 64)
             .Select(tab => Task.Run(() => learner.Answers(0, $"0.{tab + 10}"), Learner.Cancel)));
 
-        var saved = Assert.Single(results, result => result.Outcome == AnswerOutcome.Saved);
-        Assert.All(results, result => Assert.Equal(saved.Answer, result.Answer));
-        Assert.Equal(63, results.Count(result => result.Outcome == AnswerOutcome.AnsweredElsewhere));
+        var saved = Assert.Single(results, result => result is SavedAnswer).Succeeded();
+        Assert.Equal(63, results.Count(result => result.Refusal == new AnswerRefusal.AnsweredElsewhere(saved.Answer)));
     }
 
     [Fact]
@@ -91,7 +89,7 @@ public abstract class AnswerTests(Database database)
 
         var result = await learner.Answers(0, "rather a lot");
 
-        Assert.Equal(new AnswerResult(AnswerOutcome.Unreadable, null, "Type a number from 0 to 1."), result);
+        Assert.Equal(new AnswerRefusal.Unreadable("Type a number from 0 to 1."), result);
         Assert.Null((await learner.GetSession()).Items[0].Answer);
     }
 
@@ -105,9 +103,9 @@ public abstract class AnswerTests(Database database)
         var without = await learner.Answers(0, "1", confidence: confidence);
         var with = await learner.Answers(0, "1", confidence: Confidence.High);
 
-        Assert.Equal(AnswerOutcome.Unreadable, without.Outcome);
-        Assert.Contains("how sure", without.Problem, StringComparison.Ordinal);
-        Assert.Equal((AnswerOutcome.Saved, Confidence.High), (with.Outcome, with.Answer!.Confidence));
+        var refusal = Assert.IsType<AnswerRefusal.Unreadable>(without.Refusal);
+        Assert.Contains("how sure", refusal.Message, StringComparison.Ordinal);
+        Assert.Equal(Confidence.High, with.Succeeded().Answer.Confidence);
     }
 
     [Fact]
@@ -115,9 +113,9 @@ public abstract class AnswerTests(Database database)
     {
         var learner = await Learner.StartWithConfidence(database);
 
-        var result = await learner.Answers(0, "1");
+        var result = (await learner.Answers(0, "1")).Succeeded();
 
-        Assert.Equal((AnswerOutcome.Saved, 1, null), (result.Outcome, result.Answer!.Score, result.Answer.Confidence));
+        Assert.Equal((1, null), (result.Answer.Score, result.Answer.Confidence));
     }
 
     [Fact]
@@ -125,7 +123,7 @@ public abstract class AnswerTests(Database database)
     {
         var learner = await Learner.StartPractice(database);
 
-        Assert.Null((await learner.Answers(0, "1", confidence: Confidence.Low)).Answer!.Confidence);
+        Assert.Null((await learner.Answers(0, "1", confidence: Confidence.Low)).Succeeded().Answer.Confidence);
     }
 
     [Fact]
@@ -138,9 +136,9 @@ public abstract class AnswerTests(Database database)
 
         var late = await learner.Answers(0, "0", attempt: 2);
 
-        Assert.Equal(AnswerOutcome.Saved, inTime.Outcome);
-        Assert.Equal(new AnswerResult(AnswerOutcome.Closed, inTime.Answer), late);
+        Assert.Equal(new SessionRefusal.Closed(), late);
         var session = await learner.GetSession();
+        Assert.Equal(inTime.Succeeded().Answer, session.Items[0].Answer);
         Assert.Equal(session.StartedAt.AddMinutes(30), session.FinishedAt);
     }
 
@@ -150,7 +148,29 @@ public abstract class AnswerTests(Database database)
         var learner = await Learner.StartExam(database);
         await learner.Finishes();
 
-        Assert.Equal(new AnswerResult(AnswerOutcome.Closed, null), await learner.Answers(0, "1"));
+        Assert.Equal(new SessionRefusal.Closed(), await learner.Answers(0, "1"));
+    }
+
+    [Fact]
+    public async Task Only_its_owner_clears_an_answer_and_only_in_a_running_exam()
+    {
+        var practice = await Learner.StartPractice(database);
+        var exam = await Learner.StartExam(database);
+        await practice.Answers(0, "1");
+        await exam.Answers(0, "1");
+        await exam.Answers(1, "1");
+
+        Assert.Equal(new SessionRefusal.WrongMode(), await Clear(practice, 0));
+        Assert.Equal(new Refusal.NotFound(), await Clear(practice.With(exam.Session), 0));
+        Assert.Equal(new Done(), await Clear(exam, 1));
+        await exam.Finishes();
+        Assert.Equal(new SessionRefusal.Closed(), await Clear(exam, 0));
+
+        Assert.NotNull((await practice.GetSession()).Items[0].Answer);
+        Assert.Equal([true, false], (await exam.GetSession()).Items.Take(2).Select(item => item.Answer is not null));
+
+        Task<Result<Done>> Clear(Learner learner, int index) =>
+            database.Sessions.ClearAnswer(learner.User, learner.Session, index, Learner.Cancel);
     }
 
     [Fact]
@@ -159,7 +179,7 @@ public abstract class AnswerTests(Database database)
         var owner = await Learner.StartPractice(database);
         var other = (await Learner.StartPractice(database)).With(owner.Session);
 
-        Assert.Equal(new AnswerResult(AnswerOutcome.NotFound, null), await other.Answers(0, "1"));
+        Assert.Equal(new Refusal.NotFound(), await other.Answers(0, "1"));
         Assert.Null((await owner.GetSession()).Items[0].Answer);
     }
 
@@ -170,7 +190,7 @@ public abstract class AnswerTests(Database database)
     {
         var learner = await Learner.StartPractice(database);
 
-        Assert.Equal(AnswerOutcome.NotFound, (await learner.Answers(index, "1")).Outcome);
+        Assert.Equal(new Refusal.NotFound(), await learner.Answers(index, "1"));
     }
 }
 

@@ -1,6 +1,7 @@
 using Interview.Data.Crash;
 using Interview.Data.Sessions;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Practice;
 using Microsoft.EntityFrameworkCore;
 
@@ -17,8 +18,7 @@ public abstract class PracticeCardTests(Database database)
         await database.Cards.Answer(user, question, "0", null, Learner.Cancel);
         var second = await database.Cards.Answer(user, question, "1", Confidence.Low, Learner.Cancel);
 
-        Assert.Equal(AnswerOutcome.Saved, second.Outcome);
-        Assert.Equal(new GivenAnswer(1, "1", 1, Confidence.Low, database.Clock.Now), second.Answer);
+        Assert.Equal(new GivenAnswer(1, "1", 1, Confidence.Low, database.Clock.Now), second.Succeeded());
         await using var db = database.Context();
         Assert.Equal(2, await db.Attempts.CountAsync(attempt => attempt.UserId == user, Learner.Cancel));
     }
@@ -30,7 +30,7 @@ public abstract class PracticeCardTests(Database database)
 
         var result = await database.Cards.Answer(user, SelfGraded.Ask("cards/two"), "?", null, Learner.Cancel);
 
-        Assert.Equal(new AnswerResult(AnswerOutcome.Unreadable, null, "Type a number from 0 to 1."), result);
+        Assert.Equal(new AnswerRefusal.Unreadable("Type a number from 0 to 1."), result);
     }
 
     [Fact]
@@ -39,7 +39,7 @@ public abstract class PracticeCardTests(Database database)
         var result = await database.Cards.Answer(
             Guid.NewGuid(), SelfGraded.Ask("cards/three"), "1", null, Learner.Cancel);
 
-        Assert.Equal(AnswerOutcome.NotFound, result.Outcome);
+        Assert.Equal(new Refusal.NotFound(), result);
     }
 
     [Fact]

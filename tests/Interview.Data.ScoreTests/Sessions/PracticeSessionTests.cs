@@ -1,6 +1,7 @@
 using Interview.Data.Crash;
 using Interview.Data.Sessions;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Practice.Choosing;
 using Interview.Questions;
 
@@ -8,7 +9,7 @@ namespace Interview.Data.ScoreTests.Sessions;
 
 public abstract class PracticeSessionTests(Database database)
 {
-    private async Task<SessionItem?> Reveal(Learner learner, int index, Guid? user = null)
+    private async Task<Result<RevealedItem>> Reveal(Learner learner, int index, Guid? user = null)
     {
         var item = (await learner.GetSession()).Items[index];
         return await database.Practice.Reveal(user ?? learner.User, learner.Session, item, Learner.Cancel);
@@ -21,11 +22,11 @@ public abstract class PracticeSessionTests(Database database)
     {
         var learner = await Practising("first", length: 2);
 
-        Assert.Equal(SessionOutcome.NotAnswered, await Ask(learner, "too early"));
+        Assert.Equal(new SessionRefusal.NotAnswered(), await Ask(learner, "too early"));
         await learner.Answers(0, "1");
-        Assert.Equal(SessionOutcome.Succeeded, await Ask(learner, "second"));
+        Assert.Equal(new Done(), await Ask(learner, "second"));
         await learner.Answers(1, "1");
-        Assert.Equal(SessionOutcome.NoQuestionsLeft, await Ask(learner, "one too many"));
+        Assert.Equal(new SessionRefusal.NoQuestionsLeft(), await Ask(learner, "one too many"));
 
         var session = await learner.GetSession();
         Assert.Equal(["first", "second"], session.Items.Select(item => item.Question.Id));
@@ -42,8 +43,8 @@ public abstract class PracticeSessionTests(Database database)
         var asked = await Task.WhenAll(Enumerable.Range(0, 4).Select(number => database.Practice.Ask(
             learner.User, seen, Chosen($"at-once/{number}"), Learner.Cancel)));
 
-        Assert.Single(asked, SessionOutcome.Succeeded);
-        Assert.Equal(3, asked.Count(outcome => outcome == SessionOutcome.AlreadyAsked));
+        Assert.Single(asked, result => result is Done);
+        Assert.Equal(3, asked.Count(result => result is SessionRefusal.AlreadyAsked));
         Assert.Equal(2, (await learner.GetSession()).Items.Length);
     }
 
@@ -54,19 +55,19 @@ public abstract class PracticeSessionTests(Database database)
 
         Assert.Equal((0, false), Mark(await learner.Answers(0, "0")));
         Assert.Equal(
-            SessionOutcome.Succeeded,
+            new Done(),
             await database.Practice.RecordHint(learner.User, learner.Session, 0, Learner.Cancel));
         Assert.Equal(
-            SessionOutcome.Succeeded,
+            new Done(),
             await database.Practice.RecordHint(learner.User, learner.Session, 0, Learner.Cancel));
         Assert.Equal(
-            SessionOutcome.NoHintsLeft,
+            new SessionRefusal.NoHintsLeft(),
             await database.Practice.RecordHint(learner.User, learner.Session, 0, Learner.Cancel));
         var (score, isSettled) = Mark(await learner.Answers(0, "1", attempt: 2));
 
         Assert.Equal(1.0 / 3, score, 12);
         Assert.True(isSettled);
-        Assert.Equal(AnswerOutcome.AnsweredElsewhere, (await learner.Answers(0, "1", attempt: 3)).Outcome);
+        Assert.IsType<AnswerRefusal.AnsweredElsewhere>((await learner.Answers(0, "1", attempt: 3)).Refusal);
     }
 
     [Fact]
@@ -77,9 +78,8 @@ public abstract class PracticeSessionTests(Database database)
 
         var again = await learner.Answers(0, "0", attempt: 2);
 
-        Assert.Equal(
-            (AnswerOutcome.Unreadable, first.Answer, "You have just checked this answer: change it first."),
-            (again.Outcome, again.Answer, again.Problem));
+        Assert.Equal("You have just checked this answer: change it first.", again.Refusal?.Message);
+        Assert.Equal(first.Succeeded().Answer, (await learner.GetSession()).Items[0].Answer);
         Assert.Equal(2.0 / 3, Mark(await learner.Answers(0, "1", attempt: 2)).Score, 12);
     }
 
@@ -89,11 +89,11 @@ public abstract class PracticeSessionTests(Database database)
         var learner = await Practising("three", length: 2);
         await learner.Answers(0, "0");
         await learner.Answers(0, "0.1", attempt: 2);
-        Assert.True((await learner.Answers(0, "0.2", attempt: 3)).IsSettled);
+        Assert.True((await learner.Answers(0, "0.2", attempt: 3)).Succeeded().IsSettled);
 
         await Ask(learner, "shown");
-        Assert.NotNull(await Reveal(learner, 1));
-        Assert.Equal(AnswerOutcome.AnsweredElsewhere, (await learner.Answers(1, "1")).Outcome);
+        Assert.NotNull((await Reveal(learner, 1)).Succeeded().Copy);
+        Assert.IsType<AnswerRefusal.AnsweredElsewhere>((await learner.Answers(1, "1")).Refusal);
         Assert.True((await learner.GetSession()).Items[1].IsSettled);
     }
 
@@ -128,7 +128,7 @@ public abstract class PracticeSessionTests(Database database)
 
         var revealed = await database.Practice.Reveal(learner.User, learner.Session, copy, Learner.Cancel);
 
-        Assert.Equal(change == "nothing" ? copy with { IsSettled = true } : null, revealed);
+        Assert.Equal(change == "nothing" ? copy with { IsSettled = true } : null, revealed.Succeeded().Copy);
         Assert.True((await learner.GetSession()).Items[0].IsSettled);
     }
 
@@ -139,11 +139,11 @@ public abstract class PracticeSessionTests(Database database)
         var stranger = await database.Visitors.Create(Learner.Cancel);
 
         Assert.Equal(
-            SessionOutcome.NotFound, await database.Practice.RecordHint(stranger, learner.Session, 0, Learner.Cancel));
-        Assert.Null(await Reveal(learner, 0, stranger));
+            new Refusal.NotFound(), await database.Practice.RecordHint(stranger, learner.Session, 0, Learner.Cancel));
+        Assert.Equal(new Refusal.NotFound(), await Reveal(learner, 0, stranger));
         Assert.False((await learner.GetSession()).Items[0].IsSettled);
         await learner.Answers(0, "1");
-        Assert.Equal(SessionOutcome.NotFound, await database.Practice.Ask(
+        Assert.Equal(new Refusal.NotFound(), await database.Practice.Ask(
             stranger, await learner.GetSession(), Chosen("theirs"), Learner.Cancel));
     }
 
@@ -168,8 +168,8 @@ public abstract class PracticeSessionTests(Database database)
         Assert.False(Assert.Single(await database.Log.ListForUser(learner.User, Learner.Cancel)).MovesSchedule);
     }
 
-    private static (double Score, bool IsSettled) Mark(AnswerResult result) =>
-        (result.Answer!.Score, result.IsSettled);
+    private static (double Score, bool IsSettled) Mark(Result<SavedAnswer> result) =>
+        (result.Succeeded().Answer.Score, result.Succeeded().IsSettled);
 
     private async Task<Learner> Practising(string first, int length)
     {
@@ -180,7 +180,7 @@ public abstract class PracticeSessionTests(Database database)
     private Task<Guid> Start(Guid user, string first, Wish wish, int length) => database.Practice.Start(
         user, new PracticeOptions(wish, length, [], []), asksConfidence: false, Chosen(first), Learner.Cancel);
 
-    private async Task<SessionOutcome> Ask(Learner learner, string id) =>
+    private async Task<Result<Done>> Ask(Learner learner, string id) =>
         await database.Practice.Ask(learner.User, await learner.GetSession(), Chosen(id), Learner.Cancel);
 
     private ChosenQuestion Chosen(string id) => new(database.Bank.Put(SelfGraded.Ask(id)), Subject, "Because.");

@@ -1,6 +1,7 @@
 using Interview.Data.Crash;
 using Interview.Data.Sessions;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.ScoreTests.Sessions;
@@ -27,7 +28,7 @@ public abstract class SessionTests(Database database)
         database.Clock.Advance(TimeSpan.FromDays(400));
 
         Assert.Null((await learner.GetSession()).Deadline);
-        Assert.Equal(AnswerOutcome.Saved, (await learner.Answers(0, "1")).Outcome);
+        (await learner.Answers(0, "1")).Succeeded();
     }
 
     [Fact]
@@ -50,9 +51,9 @@ public abstract class SessionTests(Database database)
         var sessions = database.Sessions;
 
         Assert.Null(await sessions.Find(other, owner.Session, Learner.Cancel));
-        Assert.Equal(SessionOutcome.NotFound, await sessions.MoveTo(other, owner.Session, 1, Learner.Cancel));
-        Assert.Equal(SessionOutcome.NotFound, await sessions.Flag(other, owner.Session, 1, true, Learner.Cancel));
-        Assert.Equal(SessionOutcome.NotFound, await sessions.Finish(other, owner.Session, Learner.Cancel));
+        Assert.Equal(new Refusal.NotFound(), await sessions.MoveTo(other, owner.Session, 1, Learner.Cancel));
+        Assert.Equal(new Refusal.NotFound(), await sessions.Flag(other, owner.Session, 1, true, Learner.Cancel));
+        Assert.Equal(new Refusal.NotFound(), await sessions.Finish(other, owner.Session, Learner.Cancel));
         Assert.Null(await sessions.FindRunning(other, "four", Learner.Cancel));
         Assert.Null((await owner.GetSession()).FinishedAt);
         await owner.Finishes();
@@ -66,7 +67,7 @@ public abstract class SessionTests(Database database)
         database.Bank.Put(SelfGraded.Ask(asked.Id, "Something else"));
 
         Assert.Equal(asked.Prompt, (await learner.GetSession()).Items[0].Question.Prompt);
-        Assert.Equal(AnswerOutcome.Saved, (await learner.Answers(0, "1")).Outcome);
+        (await learner.Answers(0, "1")).Succeeded();
     }
 
     [Fact]
@@ -84,7 +85,7 @@ public abstract class SessionTests(Database database)
 
         Assert.Equal(["lost", "self-graded"], items.Select(item => item.Question.Kind));
         Assert.DoesNotContain("tomorrow", items[0].Question.Prompt.Html, StringComparison.Ordinal);
-        Assert.Equal(AnswerOutcome.Unreadable, result.Outcome);
+        Assert.IsType<AnswerRefusal.Unreadable>(result.Refusal);
     }
 
     [Fact]
@@ -112,15 +113,15 @@ public abstract class SessionTests(Database database)
         var learner = await Learner.StartExam(database);
 
         Assert.Equal(
-            SessionOutcome.Succeeded, await database.Sessions.MoveTo(learner.User, learner.Session, 3, Learner.Cancel));
+            new Done(), await database.Sessions.MoveTo(learner.User, learner.Session, 3, Learner.Cancel));
         Assert.Equal(
-            SessionOutcome.Succeeded,
+            new Done(),
             await database.Sessions.Flag(learner.User, learner.Session, 1, true, Learner.Cancel));
         Assert.Equal(
-            SessionOutcome.Succeeded,
+            new Done(),
             await database.Sessions.Flag(learner.User, learner.Session, 2, true, Learner.Cancel));
         Assert.Equal(
-            SessionOutcome.Succeeded,
+            new Done(),
             await database.Sessions.Flag(learner.User, learner.Session, 2, false, Learner.Cancel));
 
         var session = await learner.GetSession();
@@ -136,10 +137,10 @@ public abstract class SessionTests(Database database)
         var learner = await Learner.StartExam(database);
 
         Assert.Equal(
-            SessionOutcome.NotFound,
+            new Refusal.NotFound(),
             await database.Sessions.MoveTo(learner.User, learner.Session, index, Learner.Cancel));
         Assert.Equal(
-            SessionOutcome.NotFound,
+            new Refusal.NotFound(),
             await database.Sessions.Flag(learner.User, learner.Session, index, true, Learner.Cancel));
     }
 
@@ -148,12 +149,13 @@ public abstract class SessionTests(Database database)
     {
         var learner = await Learner.StartExam(database);
         var handedIn = database.Clock.Now;
-        Assert.Equal(SessionOutcome.Succeeded, await learner.Finishes());
+        Assert.Equal(new Done(), await learner.Finishes());
         database.Clock.Advance(TimeSpan.FromMinutes(1));
 
-        Assert.Equal(SessionOutcome.Succeeded, await learner.Finishes());
+        Assert.Equal(new Done(), await learner.Finishes());
         Assert.Equal(
-            SessionOutcome.Closed, await database.Sessions.MoveTo(learner.User, learner.Session, 1, Learner.Cancel));
+            new SessionRefusal.Closed(),
+            await database.Sessions.MoveTo(learner.User, learner.Session, 1, Learner.Cancel));
         Assert.Equal(handedIn, (await learner.GetSession()).FinishedAt);
     }
 
@@ -163,7 +165,7 @@ public abstract class SessionTests(Database database)
         var learner = await Learner.StartExam(database);
         database.Clock.Advance(TimeSpan.FromMinutes(31));
 
-        Assert.Equal(SessionOutcome.Succeeded, await learner.Finishes());
+        Assert.Equal(new Done(), await learner.Finishes());
         var session = await learner.GetSession();
         Assert.Equal(session.Deadline, session.FinishedAt);
     }

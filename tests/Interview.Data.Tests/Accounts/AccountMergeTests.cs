@@ -39,7 +39,7 @@ public abstract class AccountMergeTests(Database database)
         var before = await PersonColumns.Count(db, other);
         Assert.DoesNotContain(before, column => column.Value == 0);
 
-        Assert.Equal(AccountOutcome.Succeeded, await Merge(kept, other));
+        Assert.Equal(new Done(), await Merge(kept, other));
 
         var after = await PersonColumns.Count(db, kept);
         var formerId = Assert.Single(await PersonColumns.Count(db, other), column => column.Value > 0);
@@ -71,7 +71,7 @@ public abstract class AccountMergeTests(Database database)
     {
         var (kept, email) = (await TestTeam.Account(database), $"{Guid.NewGuid():n}@example.org");
 
-        await Merge(kept, (await Actions.Add(email, by: null, Cancel))!.Value);
+        await Merge(kept, (await Actions.Add(email, by: null, Cancel)).Succeeded());
 
         Assert.Equal((email, true), ((await Read(kept)).Email, (await Read(kept)).EmailConfirmed));
     }
@@ -85,7 +85,7 @@ public abstract class AccountMergeTests(Database database)
         Assert.Equal(TeamOutcome.Succeeded, await estimates.Save(team.Owner, team.Id, assessment, 0, 7, Cancel));
         Assert.Equal(TeamOutcome.Succeeded, await estimates.Save(team.Reviewer, team.Id, assessment, 0, 3, Cancel));
 
-        Assert.Equal(AccountOutcome.Succeeded, await Merge(team.Reviewer, team.Owner));
+        Assert.Equal(new Done(), await Merge(team.Reviewer, team.Owner));
 
         var seen = await database.TeamStore.Find(team.Reviewer, team.Id, Cancel);
         await using var db = database.Context();
@@ -99,17 +99,17 @@ public abstract class AccountMergeTests(Database database)
         var (kept, other) = (await TestTeam.Account(database), await TestTeam.Account(database));
         var (here, there) = (await database.SignIn(kept), await database.SignIn(other));
 
-        Assert.Equal(AccountOutcome.SameAccount, await Merges.Merge((kept, here), (kept, here), Cancel));
-        Assert.Equal(AccountOutcome.NotSignedIn, await Merges.Merge((kept, here), (other, here), Cancel));
+        Assert.Equal(new AccountRefusal.SameAccount(), await Merges.Merge((kept, here), (kept, here), Cancel));
+        Assert.Equal(new AccountRefusal.NotSignedIn(), await Merges.Merge((kept, here), (other, here), Cancel));
         await Actions.Perform(UserAction.Block, other, by: null, Cancel);
-        Assert.Equal(AccountOutcome.NotSignedIn, await Merges.Merge((kept, here), (other, there), Cancel));
+        Assert.Equal(new AccountRefusal.NotSignedIn(), await Merges.Merge((kept, here), (other, there), Cancel));
         Assert.True(await database.Visitors.Exists(other, Cancel));
     }
 
     private async Task<Guid> Assessment(TestTeam team) => await team.Assesses(await team.Publishes(
         new FixedPart(database.Bank.Put(SelfGraded.Ask("replication/merged", "Who leads?")).Id)));
 
-    private async Task<AccountOutcome> Merge(Guid kept, Guid other) =>
+    private async Task<Result<Done>> Merge(Guid kept, Guid other) =>
         await Merges.Merge((kept, await database.SignIn(kept)), (other, await database.SignIn(other)), Cancel);
 
     private Task<Account> Read(Guid account) => database.Change(account, (_, found) => Task.FromResult(found));

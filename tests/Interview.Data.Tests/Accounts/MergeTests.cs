@@ -3,6 +3,7 @@ using Interview.Data.Preferences;
 using Interview.Data.Sessions;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Hiring;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Mocks.Sessions;
 using Interview.Practice.Planning;
 using Microsoft.EntityFrameworkCore;
@@ -85,7 +86,7 @@ public abstract class MergeTests(Database database)
 
         var answer = await database.Sessions.Answer(
             new Submission(owner.User, visitor.Session, 1, 1, "1", Confidence: null), Learner.Cancel);
-        Assert.Equal(AnswerOutcome.Saved, answer.Outcome);
+        answer.Succeeded();
     }
 
     [Fact]
@@ -252,7 +253,7 @@ public abstract class MergeTests(Database database)
         {
             try
             {
-                return (await visitor.Answers(index, "1")).Outcome == AnswerOutcome.Saved;
+                return await visitor.Answers(index, "1") is SavedAnswer;
             }
             catch (DbUpdateException)
             {

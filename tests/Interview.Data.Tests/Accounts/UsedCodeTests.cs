@@ -14,12 +14,12 @@ public abstract class UsedCodeTests(Database database)
         var (owner, other) = (await Account(), await Account());
         await using var second = await database.Start();
 
-        Assert.Equal(AccountOutcome.Succeeded, await Codes.Use(owner, "123456", Learner.Cancel));
+        Assert.Equal(new Done(), await Codes.Use(owner, "123456", Learner.Cancel));
         Assert.Equal(
-            AccountOutcome.CodeAlreadyUsed,
+            new AccountRefusal.CodeAlreadyUsed(),
             await second.GetRequiredService<UsedCodes>().Use(owner, "123456", Learner.Cancel));
-        Assert.Equal(AccountOutcome.Succeeded, await Codes.Use(owner, "654321", Learner.Cancel));
-        Assert.Equal(AccountOutcome.Succeeded, await Codes.Use(other, "123456", Learner.Cancel));
+        Assert.Equal(new Done(), await Codes.Use(owner, "654321", Learner.Cancel));
+        Assert.Equal(new Done(), await Codes.Use(other, "123456", Learner.Cancel));
     }
 
     [Fact]
@@ -30,7 +30,7 @@ public abstract class UsedCodeTests(Database database)
         var first = await Task.WhenAll(
             Enumerable.Range(0, 10).Select(_ => Codes.Use(owner, "123456", Learner.Cancel)));
 
-        Assert.Single(first, AccountOutcome.Succeeded);
+        Assert.Single(first, result => result is Done);
     }
 
     [Fact]
@@ -38,23 +38,23 @@ public abstract class UsedCodeTests(Database database)
     {
         var owner = await Account();
 
-        Assert.Equal(AccountOutcome.Succeeded, await Codes.Use(owner, "012345", Learner.Cancel));
-        Assert.Equal(AccountOutcome.CodeAlreadyUsed, await Codes.Use(owner, "12345", Learner.Cancel));
-        Assert.Equal(AccountOutcome.InvalidCode, await Codes.Use(owner, "+12346", Learner.Cancel));
-        Assert.Equal(AccountOutcome.InvalidCode, await Codes.Use(owner, "", Learner.Cancel));
+        Assert.Equal(new Done(), await Codes.Use(owner, "012345", Learner.Cancel));
+        Assert.Equal(new AccountRefusal.CodeAlreadyUsed(), await Codes.Use(owner, "12345", Learner.Cancel));
+        Assert.Equal(new AccountRefusal.InvalidCode(), await Codes.Use(owner, "+12346", Learner.Cancel));
+        Assert.Equal(new AccountRefusal.InvalidCode(), await Codes.Use(owner, "", Learner.Cancel));
     }
 
     [Fact]
     public async Task Once_it_is_no_longer_valid_an_app_may_show_the_same_code_again()
     {
         var owner = await Account();
-        Assert.Equal(AccountOutcome.Succeeded, await Codes.Use(owner, "123456", Learner.Cancel));
+        Assert.Equal(new Done(), await Codes.Use(owner, "123456", Learner.Cancel));
 
         database.Clock.Advance(TimeSpan.FromMinutes(4));
-        Assert.Equal(AccountOutcome.CodeAlreadyUsed, await Codes.Use(owner, "123456", Learner.Cancel));
+        Assert.Equal(new AccountRefusal.CodeAlreadyUsed(), await Codes.Use(owner, "123456", Learner.Cancel));
         database.Clock.Advance(TimeSpan.FromMinutes(1));
 
-        Assert.Equal(AccountOutcome.Succeeded, await Codes.Use(owner, "123456", Learner.Cancel));
+        Assert.Equal(new Done(), await Codes.Use(owner, "123456", Learner.Cancel));
     }
 
     private async Task<Guid> Account()

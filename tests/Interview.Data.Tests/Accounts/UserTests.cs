@@ -5,6 +5,7 @@ using Interview.Data.Hiring.Members;
 using Interview.Data.Preferences;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Hiring;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Practice.Planning;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -37,7 +38,7 @@ public abstract class UserTests(Database database)
         Assert.Equal(["Company"], found[1].Providers);
         Assert.Equal([never, early, late], await Find(search with { IsIdleFirst = true }));
         Assert.Empty(await Find(new UserSearch { Words = "%_\0" }));
-        Assert.Null(await Actions.Add($"N{domain}", by: null, Cancel));
+        Assert.Equal(new AccountRefusal.EmailTaken(), await Actions.Add($"N{domain}", by: null, Cancel));
     }
 
     [Fact]
@@ -114,7 +115,7 @@ public abstract class UserTests(Database database)
     {
         var user = await TestTeam.Account(database);
 
-        Assert.Equal(AccountOutcome.SelfLockout, await Actions.Perform(action, user, user, Cancel));
+        Assert.Equal(new AccountRefusal.SelfLockout(), await Actions.Perform(action, user, user, Cancel));
         Assert.Empty(await Users.ListAuditEntries(user, Cancel));
     }
 
@@ -126,7 +127,7 @@ public abstract class UserTests(Database database)
             team.Owner, team.Id, "Tracker", ApiScopes.ReadResults, Cancel)).Value!);
     }
 
-    private async Task<Guid> Add(string email) => (await Actions.Add(email, by: null, Cancel))!.Value;
+    private async Task<Guid> Add(string email) => (await Actions.Add(email, by: null, Cancel)).Succeeded();
 
     private async Task<List<Guid>> Find(UserSearch search) =>
         [.. (await Users.Search(search, 0, 10, Cancel)).Select(user => user.Account.Id)];

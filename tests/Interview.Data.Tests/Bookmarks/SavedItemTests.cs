@@ -20,8 +20,9 @@ public abstract class SavedItemTests(Database database)
         await Kept.SaveNote(account, Quorum, new string('a', 3000), Learner.Cancel);
         await database.Transactions.Run(db => SavedItemStore.Merge(db, visitor, account), Learner.Cancel);
 
-        Assert.Equal(NoteOutcome.Succeeded, await Kept.SaveNote(account, Quorum, new('x', 6010), Learner.Cancel));
-        Assert.Equal(NoteOutcome.TooLong, await Kept.SaveNote(account, Quorum, new('x', 8001), Learner.Cancel));
+        Assert.Equal(new Done(), await Kept.SaveNote(account, Quorum, new('x', 6010), Learner.Cancel));
+        Assert.Equal(
+            new NoteRefusal.TooLong(8001, 8000), await Kept.SaveNote(account, Quorum, new('x', 8001), Learner.Cancel));
     }
 
     [Fact]
@@ -73,9 +74,10 @@ public abstract class SavedItemTests(Database database)
     {
         var user = await Visitor();
         var longest = new string('x', SavedItemStore.MaxNoteLength);
-        Assert.Equal(NoteOutcome.Succeeded, await Kept.SaveNote(user, Quorum, longest, Learner.Cancel));
+        Assert.Equal(new Done(), await Kept.SaveNote(user, Quorum, longest, Learner.Cancel));
 
-        Assert.Equal(NoteOutcome.TooLong, await Kept.SaveNote(user, Quorum, longest + "x", Learner.Cancel));
+        Assert.Equal(
+            new NoteRefusal.TooLong(4001, 4000), await Kept.SaveNote(user, Quorum, longest + "x", Learner.Cancel));
 
         Assert.Equal(longest, (await Kept.GetNotes(user, [Quorum], Learner.Cancel))[Quorum]);
     }

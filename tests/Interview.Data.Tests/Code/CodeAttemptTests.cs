@@ -33,16 +33,15 @@ public abstract class CodeAttemptTests(Database database)
     }
 
     [Theory]
-    [InlineData("b", Verdict.Refused, CodeAttemptOutcome.NotJudged)]
-    [InlineData("b", Verdict.Unknown, CodeAttemptOutcome.NotJudged)]
-    [InlineData("a\r\n", Verdict.Broken, CodeAttemptOutcome.Unchanged)]
-    public async Task Refused_unknown_or_repeated_code_is_no_answer(
-        string code, Verdict verdict, CodeAttemptOutcome reason)
+    [InlineData("b", Verdict.Refused, typeof(CodeAttemptRefusal.NotJudged))]
+    [InlineData("b", Verdict.Unknown, typeof(CodeAttemptRefusal.NotJudged))]
+    [InlineData("a\r\n", Verdict.Broken, typeof(CodeAttemptRefusal.Unchanged))]
+    public async Task Refused_unknown_or_repeated_code_is_no_answer(string code, Verdict verdict, Type reason)
     {
         var user = await database.Visitors.Create(Learner.Cancel);
         await Record(user, "a", Verdict.Broken);
 
-        Assert.Equal(reason, await Record(user, code, verdict));
+        Assert.IsType(reason, (await Record(user, code, verdict)).Refusal);
         Assert.Single(await Attempts.ListRecent(user, CodeSamples.Id, Learner.Cancel));
     }
 
@@ -82,10 +81,10 @@ public abstract class CodeAttemptTests(Database database)
 
         var result = await database.Cards.Answer(user, Exercise, CodeSamples.Holds, confidence: null, Learner.Cancel);
 
-        Assert.Equal(AnswerOutcome.Unreadable, result.Outcome);
+        Assert.IsType<AnswerRefusal.Unreadable>(result.Refusal);
     }
 
-    private Task<CodeAttemptOutcome> Record(Guid user, string code, Verdict verdict) =>
+    private Task<Result<Done>> Record(Guid user, string code, Verdict verdict) =>
         Attempts.Record(user, Exercise, code, verdict, Learner.Cancel);
 }
 

@@ -47,13 +47,13 @@ public sealed class Learner
 
     public Learner With(Guid session) => new(Database, User, session);
 
-    public Task<AnswerResult> Answers(int index, string text, int attempt = 1, Confidence? confidence = null) =>
+    public Task<Result<SavedAnswer>> Answers(int index, string text, int attempt = 1, Confidence? confidence = null) =>
         Database.Sessions.Answer(new Submission(User, Session, index, attempt, text, confidence), Cancel);
 
     public async Task<Session> GetSession() =>
         await Database.Sessions.Find(User, Session, Cancel) ?? throw new InvalidOperationException("no session");
 
-    public Task<SessionOutcome> Finishes() => Database.Sessions.Finish(User, Session, Cancel);
+    public Task<Result<Done>> Finishes() => Database.Sessions.Finish(User, Session, Cancel);
 
     /// <summary>Loads all of the learner's sessions, oldest first.</summary>
     public async Task<IReadOnlyList<Session>> ListSessions()

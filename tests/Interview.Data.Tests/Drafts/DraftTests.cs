@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using Interview.Data.Drafts;
 using Interview.Data.Sessions;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Practice;
 using Interview.Questions;
 using Interview.Questions.Kinds.Open;
@@ -30,7 +31,7 @@ public abstract class DraftTests(Database database)
         var learner = await Start(QuizMode.Exam);
         await Type(learner, "9", basedOn: 0);
         Assert.Equal(
-            SessionOutcome.Succeeded,
+            new Done(),
             await Answers.Annotate(learner.User, learner.Session, 0, Confidence.High, Limit, Cancel));
 
         await Type(learner, Right, basedOn: 1);
@@ -51,7 +52,7 @@ public abstract class DraftTests(Database database)
 
         var refused = await Type(learner, longest + "!", basedOn: 1);
 
-        Assert.Equal(SessionOutcome.TextTooLong, refused.Outcome);
+        Assert.Equal(new SessionRefusal.TextTooLong(), refused);
         Assert.Equal(OpenQuestion.Submission("", longest), (await learner.GetSession()).Items[0].Answer?.Response);
     }
 
@@ -100,9 +101,9 @@ public abstract class DraftTests(Database database)
         var learner = await Start(QuizMode.Exam);
         await Type(learner, Right, basedOn: 0);
 
-        Assert.Equal(new Draft(Right, 1), (await Type(learner, "1", basedOn: 0)).Value);
+        Assert.Equal(new Draft(Right, 1), (await Type(learner, "1", basedOn: 0)).Succeeded());
         Assert.Equal(
-            new(SessionOutcome.NotFound),
+            new Refusal.NotFound(),
             await Type((await Start(QuizMode.Exam)).With(learner.Session), "1", basedOn: 1));
     }
 
@@ -141,7 +142,7 @@ public abstract class DraftTests(Database database)
     private static string ToSubmission(Question question, string typed) =>
         question is OpenQuestion ? OpenQuestion.Submission("", typed) : typed;
 
-    private Task<SessionCommandResult<Draft>> Type(Learner learner, string text, int basedOn) =>
+    private Task<Result<Draft>> Type(Learner learner, string text, int basedOn) =>
         Answers.Write(learner.User, learner.Session, 0, new Draft(text, basedOn), ToSubmission, cancel: Cancel);
 
     private async Task<Learner> Start(QuizMode mode, Question? question = null)

@@ -1,5 +1,6 @@
 using Interview.Data.Sessions;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 
 namespace Interview.Data.Tests.Faults;
 
@@ -21,8 +22,8 @@ public abstract class ClockStepTests(Database database)
         var meanwhile = await learner.Answers(1, "0.5");
         database.Clock.Advance(-hours * Hour);
 
-        Assert.Equal(hours > 0 ? AnswerOutcome.Closed : AnswerOutcome.Saved, meanwhile.Outcome);
-        Assert.Equal(AnswerOutcome.Saved, (await learner.Answers(0, "1", attempt: 2)).Outcome);
+        Assert.Equal(hours > 0 ? new SessionRefusal.Closed() : null, meanwhile.Refusal);
+        (await learner.Answers(0, "1", attempt: 2)).Succeeded();
         var exam = await learner.GetSession();
         Assert.Equal((deadline, null), (exam.Deadline, exam.FinishedAt));
         Assert.Equal(1, exam.Items[0].Answer!.Score);
@@ -37,7 +38,7 @@ public abstract class ClockStepTests(Database database)
         await learner.Answers(0, "1", attempt: 2);
         database.Clock.Advance(Hour);
 
-        Assert.Equal(SessionOutcome.Succeeded, await learner.Finishes());
+        Assert.Equal(new Done(), await learner.Finishes());
 
         var answer = (await learner.GetSession()).Items[0].Answer!;
         Assert.Equal((2, 1.0), (answer.Try, answer.Score));

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Globalization;
 using Interview.Data.Sessions;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Tests.Faults;
@@ -81,7 +82,7 @@ internal sealed class ExamTakers
     {
         var response = (attempt % 100 / 100.0).ToString(CultureInfo.InvariantCulture);
         var result = await learner.Answers(0, response, attempt);
-        Assert.Equal(AnswerOutcome.Saved, result.Outcome);
+        result.Succeeded();
         _acknowledged.Enqueue((learner.Session, attempt, response));
         if (_acknowledged.Count >= Many)
         {

@@ -6,6 +6,7 @@ using Interview.Data.Sessions;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Hiring;
 using Interview.Data.Tests.Hiring.PassingScores;
+using Interview.Data.Tests.Shortcuts;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -59,7 +60,7 @@ public sealed class FailedSavesOnPostgreSql(PostgreSqlWithoutBank fixture)
 
         await Sessions.Answer(choice, Cancel);
 
-        Assert.Equal(AnswerOutcome.Saved, await _attempt.Answers(1, Correct));
+        (await _attempt.Answers(1, Correct)).Succeeded();
         await AssertGivenBack(100);
         Assert.Equal(2, (await Report()).Candidate.Points);
     }

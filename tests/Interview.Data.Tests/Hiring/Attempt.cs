@@ -16,11 +16,11 @@ internal sealed record Attempt(Database Database, Guid Browser, Guid Candidate, 
         return new Attempt(database, browser, candidate, seat);
     }
 
-    public async Task<AnswerOutcome> Answers(int index, string text, int attempt = 1)
+    public Task<Result<SavedAnswer>> Answers(int index, string text, int attempt = 1)
     {
         var submission = new Submission(Seat.Learner, Seat.Session, index, attempt, text, Confidence: null);
-        return (await Database.Sessions.Answer(submission, Learner.Cancel)).Outcome;
+        return Database.Sessions.Answer(submission, Learner.Cancel);
     }
 
-    public Task<SessionOutcome> Submits() => Database.Sessions.Finish(Seat.Learner, Seat.Session, Learner.Cancel);
+    public Task<Result<Done>> Submits() => Database.Sessions.Finish(Seat.Learner, Seat.Session, Learner.Cancel);
 }

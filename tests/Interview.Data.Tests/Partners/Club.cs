@@ -3,6 +3,7 @@ using Interview.Data.Mocks;
 using Interview.Data.Partners;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Hiring.Messages;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Mocks.Sessions;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -64,7 +65,7 @@ internal sealed class Club : IAsyncDisposable
         _database.Clock.Advance(At(hour).AddMinutes(minutes) - _database.Clock.Now);
 
     public async Task<Guid> Account(string domain = "example.org") =>
-        (await GetService<UserActions>().Add($"{Guid.NewGuid():n}@{domain}", by: null, Cancel))!.Value;
+        (await GetService<UserActions>().Add($"{Guid.NewGuid():n}@{domain}", by: null, Cancel)).Succeeded();
 
     /// <summary>Creates a user with a partner profile.</summary>
     public async Task<Guid> Member(string name, InterviewLevel level = InterviewLevel.Senior, Guid? account = null)

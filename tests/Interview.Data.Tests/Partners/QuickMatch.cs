@@ -1,6 +1,7 @@
 using Interview.Data.Accounts;
 using Interview.Data.Mocks;
 using Interview.Data.Partners;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Mocks.Sessions;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -12,7 +13,7 @@ internal sealed class QuickMatch(IServiceProvider services)
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     public async Task<Guid> Account() =>
-        (await GetService<UserActions>().Add($"{Guid.NewGuid():n}@example.org", by: null, Cancel))!.Value;
+        (await GetService<UserActions>().Add($"{Guid.NewGuid():n}@example.org", by: null, Cancel)).Succeeded();
 
     /// <summary>Plays a full session, without submitting the interviewer's feedback.</summary>
     public async Task<Guid> PlaySession(Guid interviewer, Guid candidate)

@@ -139,7 +139,8 @@ public abstract class SafetyTests(Database database)
         var (team, address) = (await TestTeam.Create(database), $"{Guid.NewGuid():n}@example.org");
         var reviewer = await club.Member("Ana", account: team.Reviewer);
         var applicant =
-            await club.Member("Ben", account: await club.GetService<UserActions>().Add(address, by: null, Cancel));
+            await club.Member(
+                "Ben", account: (await club.GetService<UserActions>().Add(address, by: null, Cancel)).Succeeded());
         var match = await club.Book(reviewer, applicant);
         var asked = database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a"));
         var assessment = await team.Assesses(await team.Publishes(new FixedPart(asked.Id)));

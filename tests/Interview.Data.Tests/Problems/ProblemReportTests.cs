@@ -46,7 +46,7 @@ public abstract class ProblemReportTests(Database database)
         var outcome = await Reports.Send(
             "question/bad", ProblemKind.Typo, new string('x', length), Learner.Cancel);
 
-        Assert.Equal(ProblemOutcome.BadText, outcome);
+        Assert.Equal(new ProblemRefusal.BadText(ProblemReports.MaxTextLength), outcome);
     }
 
     [Fact]
@@ -55,16 +55,16 @@ public abstract class ProblemReportTests(Database database)
         await Close();
         for (var number = 0; number < ProblemReports.MaxOpenPerItem; number++)
         {
-            Assert.Equal(ProblemOutcome.Saved, await Send("question/full", $"Report {number}"));
+            Assert.Equal(new Done(), await Send("question/full", $"Report {number}"));
         }
 
-        Assert.Equal(ProblemOutcome.TooMany, await Send("question/full", "One more"));
-        Assert.Equal(ProblemOutcome.Saved, await Send("question/other", "One more"));
+        Assert.Equal(new ProblemRefusal.TooMany(), await Send("question/full", "One more"));
+        Assert.Equal(new Done(), await Send("question/other", "One more"));
         await Reports.Close((await Reports.ListOpen(1, 1, Learner.Cancel))[0].Id, true, Learner.Cancel);
-        Assert.Equal(ProblemOutcome.Saved, await Send("question/full", "One more"));
+        Assert.Equal(new Done(), await Send("question/full", "One more"));
     }
 
-    private Task<ProblemOutcome> Send(string item, string text)
+    private Task<Result<Done>> Send(string item, string text)
     {
         database.Clock.Advance(TimeSpan.FromMinutes(1));
         return Reports.Send(item, ProblemKind.Wrong, text, Learner.Cancel);

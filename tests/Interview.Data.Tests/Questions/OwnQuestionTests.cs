@@ -18,7 +18,7 @@ public abstract class OwnQuestionTests(Database database)
         var (owner, other) = (await Visitor(), await Visitor());
         var questions = Texts("What is a lease?", "What is a quorum?", "What is a term?");
 
-        Assert.Equal(OwnQuestionOutcome.Succeeded, await Own.Add(owner, questions, Learner.Cancel));
+        Assert.Equal(new Done(), await Own.Add(owner, questions, Learner.Cancel));
 
         Assert.Equal(questions, await Own.ListForUser(owner, Learner.Cancel));
         Assert.Equal(questions[1], await Own.Find(owner, questions[1].Id, Learner.Cancel));
@@ -36,11 +36,11 @@ public abstract class OwnQuestionTests(Database database)
         await Own.Add(owner, [question], Learner.Cancel);
         var changed = Own.Parse(question.Id, $"{question.Id}: What is a lock?").Question!;
 
-        Assert.Equal(OwnQuestionOutcome.NotFound, await Own.Update(other, changed, Learner.Cancel));
+        Assert.Equal(new OwnQuestionRefusal.Unavailable(), await Own.Update(other, changed, Learner.Cancel));
         Assert.Equal(0, await Own.Delete(other, [question.Id], Learner.Cancel));
         Assert.Equal([question], await Own.ListForUser(owner, Learner.Cancel));
 
-        Assert.Equal(OwnQuestionOutcome.Succeeded, await Own.Update(owner, changed, Learner.Cancel));
+        Assert.Equal(new Done(), await Own.Update(owner, changed, Learner.Cancel));
         Assert.Equal([changed], await Own.ListForUser(owner, Learner.Cancel));
         Assert.Equal(1, await Own.Delete(owner, [question.Id], Learner.Cancel));
         Assert.Empty(await Own.ListForUser(owner, Learner.Cancel));
@@ -53,7 +53,9 @@ public abstract class OwnQuestionTests(Database database)
         await Own.Add(
             owner, Texts([.. Enumerable.Range(1, OwnQuestions.MaxQuestions).Select(n => $"{n}?")]), Learner.Cancel);
 
-        Assert.Equal(OwnQuestionOutcome.TooManyQuestions, await Own.Add(owner, Texts("One more?"), Learner.Cancel));
+        Assert.Equal(
+            new OwnQuestionRefusal.TooManyQuestions(OwnQuestions.MaxQuestions),
+            await Own.Add(owner, Texts("One more?"), Learner.Cancel));
 
         Assert.Equal(OwnQuestions.MaxQuestions, (await Own.ListForUser(owner, Learner.Cancel)).Length);
     }
@@ -102,7 +104,7 @@ public abstract class OwnQuestionTests(Database database)
         var (owner, other) = (await Visitor(), await Visitor());
         var question = Assert.Single(Texts("![A ring](/pictures/own/ring.png)"));
         Assert.Equal(
-            OwnQuestionOutcome.Succeeded,
+            new Done(),
             await Own.Add(owner, [question], Files(("ring.png", 3), ("unseen.png", 1)), Learner.Cancel));
 
         Assert.Equal(new byte[3], await database.OwnPictures.Find(owner, "ring.png", Learner.Cancel));
@@ -126,10 +128,10 @@ public abstract class OwnQuestionTests(Database database)
         const int Most = OwnPictures.MaxMegabytes << 20;
 
         Assert.Equal(
-            OwnQuestionOutcome.Succeeded,
+            new Done(),
             await Own.Add(visitor, questions[..1], Files(("a.png", Most)), Learner.Cancel));
         Assert.Equal(
-            OwnQuestionOutcome.ImagesTooLarge,
+            new OwnQuestionRefusal.ImagesTooLarge(OwnPictures.MaxMegabytes),
             await Own.Add(visitor, questions[1..], Files(("b.png", 1)), Learner.Cancel));
         Assert.Equal(questions[..1], await Own.ListForUser(visitor, Learner.Cancel));
         await database.SignIn(owner, visitor);

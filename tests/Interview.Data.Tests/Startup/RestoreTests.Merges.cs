@@ -76,6 +76,6 @@ public abstract partial class RestoreTests
     }
 
     private async Task Merge(Guid account, Guid into) =>
-        Assert.Equal(AccountOutcome.Succeeded, await database.Services.GetRequiredService<AccountMerges>().Merge(
+        Assert.Equal(new Done(), await database.Services.GetRequiredService<AccountMerges>().Merge(
             (into, await database.SignIn(into)), (account, await database.SignIn(account)), Cancel));
 }

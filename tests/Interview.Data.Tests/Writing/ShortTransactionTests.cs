@@ -98,10 +98,10 @@ public abstract class ShortTransactionTests(Database database)
     }
 
     [Theory]
-    [InlineData("another tab answers", AnswerOutcome.AnsweredElsewhere)]
-    [InlineData("another tab submits", AnswerOutcome.Closed)]
-    [InlineData("time runs out", AnswerOutcome.Saved)]
-    public async Task A_drill_is_graded_between_two_transactions(string meanwhile, AnswerOutcome expected)
+    [InlineData("another tab answers", typeof(AnswerRefusal.AnsweredElsewhere))]
+    [InlineData("another tab submits", typeof(SessionRefusal.Closed))]
+    [InlineData("time runs out", null)]
+    public async Task A_drill_is_graded_between_two_transactions(string meanwhile, Type? refusal)
     {
         var team = await TestTeam.Create(database);
         var drill = await team.Writes(
@@ -127,7 +127,7 @@ public abstract class ShortTransactionTests(Database database)
         var result = await node.Get<QuizSessions>().Answer(submission, Cancel);
 
         Assert.Empty(node.BeforeTransaction);
-        Assert.Equal(expected, result.Outcome);
+        Assert.Equal(refusal, result.Refusal?.GetType());
     }
 }
 

@@ -2,6 +2,7 @@ using Interview.Data;
 using Interview.Data.Accounts;
 using Interview.Data.Hiring;
 using Interview.Data.Hiring.Members;
+using Interview.Data.Tests.Shortcuts;
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Browser;
 using Interview.EndToEnd.Tests.Pages;
@@ -137,7 +138,8 @@ public sealed class OpenTeamPageTests(Chromium chromium, PostgreSqlAppProcess ap
         var teams = _otherNode.GetRequiredService<TeamStore>();
         var teamId = Guid.Parse(_team.Address.Split('/')[^1]);
         var member = (await _otherNode.GetRequiredService<UserManager<Account>>().FindByEmailAsync(_team.Email))!.Id;
-        var owner = (await _otherNode.GetRequiredService<UserActions>().Add($"new-{_team.Email}", null, Cancel))!.Value;
+        var actions = _otherNode.GetRequiredService<UserActions>();
+        var owner = (await actions.Add($"new-{_team.Email}", null, Cancel)).Succeeded();
         await teams.Join(owner, (await teams.Invite(member, teamId, TeamRole.Owner, Cancel))!, Cancel);
         Assert.Equal(TeamOutcome.Succeeded, newRole is { } role
             ? await teams.ChangeRole(owner, teamId, member, role, Cancel)

@@ -149,7 +149,7 @@ internal sealed partial class Tour(IServiceProvider services)
         _samples["/today/mistakes/{}/{}"] = [$"/today/mistakes/{missed.Id}?day={today}"];
         _samples["/quiz/{}/{}"] = [await Start(Open, QuizMode.Practice), await Start(Number, QuizMode.Exam)];
         var own = Written();
-        Assert.Equal(OwnQuestionOutcome.Succeeded, await GetService<OwnQuestions>().Add(
+        Assert.Equal(new Done(), await GetService<OwnQuestions>().Add(
             _owner, [own], new Dictionary<string, ReadOnlyMemory<byte>>(), Cancel));
         _samples["/questions/own/{}"] = [$"/questions/{own.Id}"];
     }

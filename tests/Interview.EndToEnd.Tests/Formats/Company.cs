@@ -70,9 +70,9 @@ internal sealed class Company(IServiceProvider services)
         await Rehearse(owner);
         await GetService<UserActions>().Perform(UserAction.ConfirmEmail, owner, by: null, Cancel);
         Assert.Equal(
-            AccountOutcome.Succeeded,
+            new Done(),
             await GetService<UserActions>().Perform(UserAction.MakeOperator, owner, by: null, Cancel));
-        Assert.Equal(OwnQuestionOutcome.Succeeded, await SavePicture(owner));
+        Assert.Equal(new Done(), await SavePicture(owner));
         Assert.NotNull(await GetService<FormDrafts>().Write(
             owner, "/bookmarks#", new Draft("""{"note":["Ask"]}""", 0), Cancel));
 
@@ -230,7 +230,7 @@ internal sealed class Company(IServiceProvider services)
         }
     }
 
-    private Task<OwnQuestionOutcome> SavePicture(Guid user) => GetService<OwnQuestions>().Add(
+    private Task<Result<Done>> SavePicture(Guid user) => GetService<OwnQuestions>().Add(
         user,
         [],
         ImmutableDictionary<string, ReadOnlyMemory<byte>>.Empty.Add("a.png", new byte[] { 1, 2, 3 }),
@@ -326,7 +326,7 @@ internal sealed class Company(IServiceProvider services)
         }
 
         Assert.Equal(
-            SessionOutcome.Succeeded, await GetService<QuizSessions>().Finish(seat.Learner, seat.Session, Cancel));
+            new Done(), await GetService<QuizSessions>().Finish(seat.Learner, seat.Session, Cancel));
         return candidate;
     }
 

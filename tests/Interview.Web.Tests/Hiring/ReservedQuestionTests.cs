@@ -5,6 +5,7 @@ using Interview.Data.Hiring.Members;
 using Interview.Data.Hiring.Sets;
 using Interview.Data.Learning;
 using Interview.Data.Sessions;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Visitors;
 using Interview.Questions;
 using Interview.Questions.Checking;
@@ -155,7 +156,7 @@ public sealed partial class ReservedQuestionTests(AppWithClock app) : IClassFixt
         var result = await sessions.Answer(new Submission(user, session, 0, 1, "1", Confidence: null), Cancel);
         await sessions.Finish(user, session, Cancel);
 
-        Assert.Equal(AnswerOutcome.Saved, result.Outcome);
+        result.Succeeded();
         Assert.Empty(await Get<AnswerLog>().ListForUser(user, Cancel));
     }
 

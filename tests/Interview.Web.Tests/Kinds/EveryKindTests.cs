@@ -90,8 +90,8 @@ public sealed partial class EveryKindTests(TeamApp app)
     {
         var result = await Get<PracticeCards>().Answer(team.Owner, question, sample.Response, confidence: null, Cancel);
 
-        Assert.Equal(sample.CardRefusal, result.Problem);
-        Assert.Equal(sample.CardRefusal is null ? 1 : null, result.Answer?.Score);
+        Assert.Equal(sample.CardRefusal, result.Refusal?.Message);
+        Assert.Equal(sample.CardRefusal is null ? 1 : null, result is GivenAnswer given ? given.Score : (double?)null);
     }
 
     private async Task AssertQuiz(HiringTeam team, QuestionBank bank, KindSample sample)

@@ -77,9 +77,9 @@ internal sealed class AccountMerge(
             return false;
         }
 
-        var outcome = await finishedDay.Merge(
+        var result = await finishedDay.Merge(
             account, other.GetVisitorId(), () => merges.Merge(GetSignIn(kept), GetSignIn(other)));
-        if (outcome != AccountOutcome.Succeeded)
+        if (result is not Done)
         {
             return false;
         }

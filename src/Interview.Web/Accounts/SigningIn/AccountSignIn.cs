@@ -283,8 +283,8 @@ internal sealed class AccountSignIn : SignInManager<Account>
             return "";
         }
 
-        var outcome = await _codes.Use(account.Id, code);
-        return outcome == AccountOutcome.Succeeded ? code : "";
+        var result = await _codes.Use(account.Id, code);
+        return result is Done ? code : "";
     }
 
     private SignInResult LogResult(SignInResult result, Account? account, string factor)

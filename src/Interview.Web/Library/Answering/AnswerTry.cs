@@ -28,7 +28,7 @@ internal sealed record AnswerTry(QuestionCardState Card, string Draft, string Po
 
         if (response == Card.Item.Answer?.Response)
         {
-            return QuizNotice.CreateWarning(AnswerResult.UnchangedMessage);
+            return QuizNotice.CreateWarning(new AnswerRefusal.Unchanged().Message);
         }
 
         return Card is { Question: OpenQuestion, IsComparing: false } ? QuizNotice.ConfirmPoints : null;

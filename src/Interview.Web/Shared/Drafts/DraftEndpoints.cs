@@ -133,8 +133,8 @@ internal static class DraftEndpoints
             }
 
             var result = await answers.Write(user, session, index, draft, reader, receivedAt);
-            isTooLong = result.Outcome == SessionOutcome.TextTooLong;
-            return result.Value;
+            isTooLong = result is SessionRefusal.TextTooLong;
+            return result is Draft saved ? saved : null;
         });
         if (isTooLong)
         {

@@ -42,8 +42,8 @@ internal sealed class DebriefQuestions(QuestionBank bank, BankSearch search, Own
             .OfType<Question>()
             .ToList();
         var added = questions.FindAll(question => !savedByPrompt.Contains(question.Prompt.Plain));
-        var outcome = await own.Add(user, [.. added]);
-        if (outcome != OwnQuestionOutcome.Succeeded)
+        var result = await own.Add(user, [.. added]);
+        if (result is not Done)
         {
             return null;
         }

@@ -93,11 +93,11 @@ internal static class OfflineQuestions
             question,
             new CardAnswer(answer.IsRevealed ? null : text, answer.Hints, answer.Confidence),
             new OfflineAttempt(id, previousTry, TimeSpan.FromSeconds(answer.SecondsAgo)));
-        return result.Outcome switch
+        return result switch
         {
-            AnswerOutcome.Unreadable => TypedResults.UnprocessableEntity(result.Problem),
-            AnswerOutcome.NotFound => TypedResults.NotFound("The previous try hasn't arrived yet."),
-            _ => TypedResults.NoContent(),
+            GivenAnswer or AnswerRefusal.AlreadySaved or AnswerRefusal.NoTriesLeft => TypedResults.NoContent(),
+            Refusal.NotFound => TypedResults.NotFound("The previous try hasn't arrived yet."),
+            Refusal refusal => TypedResults.UnprocessableEntity(refusal.Message),
         };
     }
 }

@@ -128,8 +128,8 @@ internal sealed class QuestionPicker(
             return false;
         }
 
-        var outcome = await practice.Ask(user, session, next);
-        return outcome == SessionOutcome.Succeeded;
+        var result = await practice.Ask(user, session, next);
+        return result is Done;
     }
 
     /// <summary>Chooses a question that the session hasn't asked yet, or returns null if it needs no more.</summary>

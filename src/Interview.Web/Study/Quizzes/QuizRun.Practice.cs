@@ -24,8 +24,8 @@ public sealed partial class QuizRun
             return;
         }
 
-        var outcome = await _retries.Run(() => practice.RecordHint(user, Session.Id, index));
-        if (outcome == SessionOutcome.Succeeded)
+        var result = await _retries.Run(() => practice.RecordHint(user, Session.Id, index));
+        if (result is Done)
         {
             Replace(Item with { Hints = Item.Hints + 1 });
             Draft = Card.DeselectRuledOut(Draft);
@@ -40,8 +40,8 @@ public sealed partial class QuizRun
     /// <summary>Reveals the answer, after which the question accepts no more tries.</summary>
     internal Task ShowAnswer(int index) => Enqueue(index, async () =>
     {
-        var revealed = await _retries.Run(() => practice.Reveal(user, Session.Id, Item));
-        if (revealed is not null)
+        var result = await _retries.Run(() => practice.Reveal(user, Session.Id, Item));
+        if (result is RevealedItem { Copy: { } revealed })
         {
             Replace(revealed);
             Show(index);

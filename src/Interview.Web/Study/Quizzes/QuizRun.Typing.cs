@@ -61,8 +61,8 @@ public sealed partial class QuizRun
         {
             var took = time.GetElapsedTime(_shownAt);
             var now = time.GetTimestamp();
-            var outcome = await _retries.Run(() => typed.Annotate(user, Session.Id, Index, Confidence, took));
-            if (outcome == SessionOutcome.Succeeded)
+            var result = await _retries.Run(() => typed.Annotate(user, Session.Id, Index, Confidence, took));
+            if (result is Done)
             {
                 _shownAt = now;
             }

@@ -167,8 +167,8 @@ public sealed partial class QuizRun(
     internal Task ToggleFlag(int index) => Enqueue(index, async () =>
     {
         var flagged = !Item.IsFlagged;
-        var outcome = await _retries.Run(() => sessions.Flag(user, Session.Id, Index, flagged));
-        if (outcome == SessionOutcome.Succeeded)
+        var result = await _retries.Run(() => sessions.Flag(user, Session.Id, Index, flagged));
+        if (result is Done)
         {
             Replace(Item with { IsFlagged = flagged });
         }
@@ -206,8 +206,8 @@ public sealed partial class QuizRun(
     private async Task SavePositionAndShow(int index)
     {
         // Save the position first, so that after a server crash the learner returns to the item on screen.
-        var outcome = await _retries.Run(() => sessions.MoveTo(user, Session.Id, index));
-        if (outcome == SessionOutcome.Succeeded)
+        var result = await _retries.Run(() => sessions.MoveTo(user, Session.Id, index));
+        if (result is Done)
         {
             Show(index);
         }
@@ -254,38 +254,32 @@ public sealed partial class QuizRun(
         }
 
         Notice = MissingAnswerNotice;
-        AnswerOutcome? outcome = null;
+        var isProcessed = true;
         if (Notice is null)
         {
-            outcome = await Save();
+            isProcessed = await Save() is SavedAnswer or AnswerRefusal;
         }
         else if (Item.Answer is not null)
         {
-            outcome = await DeleteAnswer();
+            await DeleteAnswer();
+            isProcessed = Item.Answer is null;
         }
 
         // Without this acknowledgment, the browser keeps the answer and reports it as unsaved.
-        if (outcome is not (AnswerOutcome.Closed or AnswerOutcome.NotFound))
+        if (isProcessed)
         {
             AcknowledgedChanges++;
         }
     }
 
-    private async Task<AnswerOutcome> DeleteAnswer()
+    private async Task DeleteAnswer()
     {
         await _retries.Run(() => sessions.ClearAnswer(user, Session.Id, Index));
         await ReloadAndShow();
-        if (Item.Answer is not null)
-        {
-            Notice = null;
-            return AnswerOutcome.Closed;
-        }
-
-        Notice = QuizNotice.Cleared;
-        return AnswerOutcome.Saved;
+        Notice = Item.Answer is null ? QuizNotice.Cleared : null;
     }
 
-    private async Task<AnswerOutcome> Save()
+    private async Task<Result<SavedAnswer>> Save()
     {
         Item.Question.Prepare();
         var tryNumber = (Item.Answer?.Try ?? 0) + 1;
@@ -296,27 +290,27 @@ public sealed partial class QuizRun(
             ReceivedAt = _receivedAt,
         };
         var result = await _retries.Run(() => sessions.Answer(submission));
-        switch (result.Outcome)
+        switch (result)
         {
-            case AnswerOutcome.Saved:
-                ApplyResult(result);
+            case SavedAnswer saved:
+                ApplyAnswer(saved);
                 break;
-            case AnswerOutcome.AnsweredElsewhere:
+            case AnswerRefusal.AnsweredElsewhere refusal:
                 await ReloadAndShow();
-                Notice = QuizNotice.CreateWarning("This question was answered in another tab; that answer stands.");
+                Notice = QuizNotice.CreateWarning(refusal.Message);
                 break;
-            case AnswerOutcome.Unreadable:
-                Notice = QuizNotice.CreateWarning(result.Problem!);
+            case AnswerRefusal refusal:
+                Notice = QuizNotice.CreateWarning(refusal.Message);
                 break;
             default:
                 await ReloadAndShow();
                 break;
         }
 
-        return result.Outcome;
+        return result;
     }
 
-    private void ApplyResult(AnswerResult saved)
+    private void ApplyAnswer(SavedAnswer saved)
     {
         if (IsExam)
         {
@@ -325,7 +319,7 @@ public sealed partial class QuizRun(
         }
         else
         {
-            Replace(Item.WithAnswer(saved.Answer!, saved.IsSettled));
+            Replace(Item.WithAnswer(saved.Answer, saved.IsSettled));
             Notice = null;
         }
     }

@@ -20,10 +20,10 @@ public abstract class AssessmentTests(Database database)
         var attempt = await Attempt.Start(database, (await team.Invites(assessment, extraMinutes: 15)).Key);
 
         database.Clock.Advance(TimeSpan.FromMinutes(44));
-        Assert.Equal(AnswerOutcome.Saved, await attempt.Answers(0, "1"));
+        (await attempt.Answers(0, "1")).Succeeded();
         database.Clock.Advance(TimeSpan.FromMinutes(1));
 
-        Assert.Equal(AnswerOutcome.Closed, await attempt.Answers(1, "1"));
+        Assert.Equal(new SessionRefusal.Closed(), await attempt.Answers(1, "1"));
         Assert.Null(await Seats.Find(attempt.Browser, attempt.Candidate, Learner.Cancel));
         var candidate = Assert.Single((await database.Candidates.ListForAssessment(
             team.Curator, team.Id, assessment, Learner.Cancel))!);
@@ -59,12 +59,12 @@ public abstract class AssessmentTests(Database database)
         Assert.Equal(TeamOutcome.AlreadyStarted, await Seats.Start(key, phone, Learner.Cancel));
         Assert.Equal(first.Candidate, await Seats.Continue(key, phone, Learner.Cancel));
 
-        Assert.Equal(AnswerOutcome.NotFound, await first.Answers(1, "1"));
+        Assert.Equal(new Refusal.NotFound(), await first.Answers(1, "1"));
         Assert.Null(await Seats.Find(first.Browser, first.Candidate, Learner.Cancel));
         var seat = (await Seats.Find(phone, first.Candidate, Learner.Cancel))!;
         var session = (await database.Sessions.Find(seat.Learner, seat.Session, Learner.Cancel))!;
         Assert.Equal([true, false], session.Items.Select(item => item.Answer is not null));
-        Assert.Equal(AnswerOutcome.Saved, await (first with { Seat = seat }).Answers(1, "1"));
+        (await (first with { Seat = seat }).Answers(1, "1")).Succeeded();
         await database.Sessions.Finish(seat.Learner, seat.Session, Learner.Cancel);
         var report = await database.TeamReports.GetReport(team.Owner, team.Id, first.Candidate, Learner.Cancel);
         Assert.Equal([EvidenceKind.MovedDevice], report!.Evidence.Select(evidence => evidence.Kind));

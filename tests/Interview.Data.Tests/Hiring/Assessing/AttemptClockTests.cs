@@ -9,6 +9,7 @@ using Interview.Data.Sessions;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Hiring.PassingScores;
 using Interview.Data.Tests.Mocks;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Mocks.Sessions;
 using Interview.Questions.Kinds.Open;
 using Microsoft.EntityFrameworkCore;
@@ -83,7 +84,7 @@ public abstract class AttemptClockTests(Database database) : IAsyncLifetime
 
         await Type("By votes.");
 
-        Assert.Equal(AnswerOutcome.Closed, await _attempt.Answers(0, Correct));
+        Assert.Equal(new SessionRefusal.Closed(), await _attempt.Answers(0, Correct));
         Assert.All((await Report()).Items, item => Assert.Null(item.Response));
         Assert.Empty((await Report()).Evidence);
     }
@@ -98,7 +99,7 @@ public abstract class AttemptClockTests(Database database) : IAsyncLifetime
         var outcome = await _attempt.Answers(0, Correct);
         await db.UserActions.ExecuteDeleteAsync(Cancel); // the other tests share this database
 
-        Assert.Equal(AnswerOutcome.Closed, outcome);
+        Assert.Equal(new SessionRefusal.Closed(), outcome);
     }
 
     [Fact]
@@ -144,9 +145,9 @@ public abstract class AttemptClockTests(Database database) : IAsyncLifetime
         await database.Candidates.Extend(_team.Curator, _team.Id, _link.Candidate, 10, Cancel);
 
         await StayUp(minutes: 10);
-        Assert.Equal(AnswerOutcome.Saved, await _attempt.Answers(0, Correct));
+        (await _attempt.Answers(0, Correct)).Succeeded();
         await StayUp(minutes: 1);
-        Assert.Equal(AnswerOutcome.Closed, await _attempt.Answers(0, "1", attempt: 2));
+        Assert.Equal(new SessionRefusal.Closed(), await _attempt.Answers(0, "1", attempt: 2));
     }
 
     [Theory, InlineData(false), InlineData(true)]
@@ -159,7 +160,7 @@ public abstract class AttemptClockTests(Database database) : IAsyncLifetime
 
         await database.Candidates.Reopen(_team.Curator, _team.Id, _link.Candidate, 10, Cancel);
         await StayUp(minutes: 24 * 60);
-        Assert.Equal(AnswerOutcome.Closed, await _attempt.Answers(0, Correct));
+        Assert.Equal(new SessionRefusal.Closed(), await _attempt.Answers(0, Correct));
         await database.Seats.Continue(_link.Key, _attempt.Browser, Cancel);
         _attempt = _attempt with { Seat = (await database.Seats.Find(_attempt.Browser, _link.Candidate, Cancel))! };
         await _attempt.Answers(0, Correct);
@@ -173,7 +174,7 @@ public abstract class AttemptClockTests(Database database) : IAsyncLifetime
             TeamOutcome.AlreadyFinished, await database.Seats.Continue(_link.Key, _attempt.Browser, Cancel));
     }
 
-    private Task<SessionCommandResult<Draft>> Type(string text, int number = 0, DateTimeOffset? receivedAt = null) =>
+    private Task<Result<Draft>> Type(string text, int number = 0, DateTimeOffset? receivedAt = null) =>
         database.Services.GetRequiredService<TypedAnswers>().Write(
             _attempt.Browser,
             _attempt.Seat.Session,

@@ -38,7 +38,7 @@ public abstract class InvitationStatusTests(Database database)
 
         Assert.Equal(AttemptState.Withdrawn, (await database.Links.Open(link.Key, phone, Cancel))!.State);
         Assert.Equal(TeamOutcome.DataDeleted, await seats.Continue(link.Key, phone, Cancel));
-        Assert.Equal(Data.Sessions.AnswerOutcome.NotFound, await attempt.Answers(0, "1"));
+        Assert.Equal(new Refusal.NotFound(), await attempt.Answers(0, "1"));
     }
 
     [Fact]

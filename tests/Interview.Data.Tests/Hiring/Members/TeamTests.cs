@@ -118,7 +118,7 @@ public abstract class TeamTests(Database database)
                 [.. sections]);
             var run = await database.Sessions.Start(one.Curator, quiz, QuizMode.Exam, false, Learner.Cancel);
             var answer = new Submission(one.Curator, run, 0, 1, "1", Confidence: null);
-            Assert.Equal(AnswerOutcome.Saved, (await database.Sessions.Answer(answer, Learner.Cancel)).Outcome);
+            (await database.Sessions.Answer(answer, Learner.Cancel)).Succeeded();
             return run;
         }
     }

@@ -200,7 +200,7 @@ public abstract class PublicSignUpTests(Database database) : IAsyncLifetime
     public async Task An_account_proves_only_its_own_confirmed_address(string email, bool isConfirmed, int people)
     {
         await Invite();
-        var account = (await Get<UserActions>().Add(email, by: null, Cancel))!.Value;
+        var account = (await Get<UserActions>().Add(email, by: null, Cancel)).Succeeded();
         await database.Transactions.Run(
             db => db.Accounts.Where(row => row.Id == account)
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.EmailConfirmed, isConfirmed)),

@@ -117,7 +117,7 @@ internal sealed class HiringTeam
         {
             var saved = await sessions.Answer(
                 new Submission(learner, session, index, 1, answer, Confidence: null), Cancel);
-            Assert.Equal(AnswerOutcome.Saved, saved.Outcome);
+            saved.Succeeded();
         }
 
         await sessions.Finish(learner, session, Cancel);

@@ -1,6 +1,7 @@
 using AngleSharp.Html.Dom;
 using Interview.Data.Hiring.Assessing;
 using Interview.Data.Sessions;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Practice.Choosing;
 using Interview.Questions;
 using Interview.Web.Study.Practice;
@@ -219,7 +220,7 @@ public sealed class AnswerWidgetTests(App app) : IClassFixture<App>
     private async Task Answer(Guid session, int attempt, string response)
     {
         var submission = new Submission(await FindOwner(session), session, 0, attempt, response, Confidence: null);
-        Assert.NotNull((await Sessions.Answer(submission, Cancel)).Answer);
+        (await Sessions.Answer(submission, Cancel)).Succeeded();
     }
 
     private async Task<Guid> FindOwner(Guid session) => Guid.Parse((string)(await app.Query(

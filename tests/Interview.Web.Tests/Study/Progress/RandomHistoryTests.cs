@@ -1,5 +1,6 @@
 using Interview.Data.Preferences;
 using Interview.Data.Sessions;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Questions;
 using Interview.Questions.Kinds.Drills;
 using Interview.Questions.Kinds.Open;
@@ -65,7 +66,7 @@ public sealed class RandomHistoryTests(MailingApp app) : IClassFixture<MailingAp
         var isCorrect = _random.Next(2) == 0;
         Record(question, isCorrect, Now);
         var answer = new CardAnswer(Student.Response(question, isCorrect), Hints: _random.Next(3));
-        Assert.Equal(AnswerOutcome.Saved, (await Get<PracticeCards>().Answer(user, question, answer, Cancel)).Outcome);
+        (await Get<PracticeCards>().Answer(user, question, answer, Cancel)).Succeeded();
     }
 
     /// <summary>Sends an answer from up to three days ago twice, and a second try after a miss.</summary>

@@ -3,6 +3,7 @@ using System.Net;
 using AngleSharp.Dom;
 using AngleSharp.Html.Dom;
 using Interview.Data.Sessions;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Questions.Kinds;
 using Interview.Web.Study.Quizzes;
 using Interview.Web.Tests.Hosting;
@@ -176,7 +177,7 @@ public sealed class OneScoreTests(App app)
         var options = ((ChoiceQuestion)session.Items[index].Question).Options.ToList();
         var response = options.FindIndex(option => option.IsRight == isRight).ToString(CultureInfo.InvariantCulture);
         var submission = new Submission(user, session.Id, index, tryNumber, response, Confidence: null);
-        Assert.Equal(AnswerOutcome.Saved, (await Sessions.Answer(submission, Cancel)).Outcome);
+        (await Sessions.Answer(submission, Cancel)).Succeeded();
     }
 
     private async Task<(Guid User, Session Session)> Find(string url)

@@ -137,6 +137,8 @@ internal sealed class Student(IServiceProvider services, Guid user)
         var result = await _sessions.Answer(
             new Submission(user, session.Id, item.Index, attempt, Response(item.Question, isRight), confidence),
             Cancel);
-        Assert.True(result.Answer?.Score > (isRight ? 0 : -1), $"{item.Question.Id}: {result.Problem}");
+        Assert.True(
+            result is SavedAnswer saved && (!isRight || saved.Answer.Score > 0),
+            $"{item.Question.Id}: {result.Refusal}");
     }
 }

@@ -50,15 +50,15 @@ internal sealed record DeletedQuestion(Question Question, bool IsBookmarked, str
     }
 
     /// <summary>Restores the question, with its bookmark and note.</summary>
-    public async Task<OwnQuestionOutcome> Undo(OwnQuestions own, SavedItemStore items, Guid user)
+    public async Task<Result<Done>> Undo(OwnQuestions own, SavedItemStore items, Guid user)
     {
-        var outcome = await own.Add(user, [Question]);
-        if (outcome == OwnQuestionOutcome.Succeeded)
+        var result = await own.Add(user, [Question]);
+        if (result is Done)
         {
             await SaveBookmarkAndNote(items, user);
         }
 
-        return outcome;
+        return result;
     }
 
     private async Task SaveBookmarkAndNote(SavedItemStore items, Guid user)

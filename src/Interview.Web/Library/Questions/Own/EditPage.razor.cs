@@ -44,10 +44,10 @@ public sealed partial class EditPage
             return;
         }
 
-        var outcome = await Own.Update(Context.User.GetVisitorId()!.Value, changed);
-        if (outcome != OwnQuestionOutcome.Succeeded)
+        var result = await Own.Update(Context.User.GetVisitorId()!.Value, changed);
+        if (result is Refusal refusal)
         {
-            _problem = $"Not saved. {OwnQuestionRefusals.Describe(outcome)}";
+            _problem = $"Not saved. {refusal.Message}";
             return;
         }
 

@@ -46,13 +46,12 @@ public sealed class UserConsole(
             return await Fail($"\"{address}\" isn't an email address.");
         }
 
-        var passwordUrl = await operations.Add(email, by: null);
-        if (passwordUrl is null)
+        return await operations.Add(email, by: null) switch
         {
-            return await Fail($"{email} already has an account.");
-        }
-
-        return await PrintLink(passwordUrl);
+            string passwordUrl => await PrintLink(passwordUrl),
+            AccountRefusal.EmailTaken => await Fail($"{email} already has an account."),
+            Refusal refusal => await Fail(refusal.Message),
+        };
     }
 
     /// <summary>Applies an action to the account with the given email address or ID.</summary>
@@ -69,10 +68,11 @@ public sealed class UserConsole(
             return await Fail($"Site:Operators names {account.Email}. Remove it from that setting first.");
         }
 
-        var outcome = await operations.Apply(action, account.Id, by: null);
-        if (outcome != AccountOutcome.Succeeded)
+        var result = await operations.Apply(action, account.Id, by: null);
+        if (result is Refusal refusal)
         {
-            return await Fail(DescribeRefusal(outcome, emailOrId));
+            var isDeleted = refusal is Refusal.NotFound;
+            return await Fail(isDeleted ? $"The account {emailOrId} no longer exists." : refusal.Message);
         }
 
         switch (action)
@@ -90,15 +90,6 @@ public sealed class UserConsole(
         await Print(UserActionLabels.DescribeOutcome(action, emailOrId));
         return 0;
     }
-
-    private static string DescribeRefusal(AccountOutcome outcome, string name) => outcome switch
-    {
-        AccountOutcome.NoEmail => $"The account {name} has no email address. Create one that does with add-user.",
-        AccountOutcome.UnconfirmedEmail =>
-            $"The address of {name} isn't confirmed, so anyone could have signed up with it. If its owner tells you "
-            + $"that the account is theirs, run confirm-user {name} first. If not, run delete-user and add-user.",
-        _ => $"The account {name} no longer exists.",
-    };
 
     private string DescribeStatus(Account account)
     {

@@ -57,8 +57,8 @@ internal static class UserEndpoints
         }
 
         // A failure needs no message: the user's page shows a deletion, and has no button to lock yourself out.
-        var outcome = await users.Apply(action, id, context.User.GetVisitorId());
-        if (outcome != AccountOutcome.Succeeded)
+        var result = await users.Apply(action, id, context.User.GetVisitorId());
+        if (result is not Done)
         {
             return TypedResults.LocalRedirect(GetUrl(id));
         }

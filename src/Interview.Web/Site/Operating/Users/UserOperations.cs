@@ -12,26 +12,27 @@ public sealed class UserOperations(
     /// <summary>Creates an account.</summary>
     /// <param name="email">Its address.</param>
     /// <param name="by">The operator; null for a command.</param>
-    /// <returns>The URL for choosing a password, or null if the email address already has an account.</returns>
-    public async Task<string?> Add(string email, Guid? by)
+    /// <returns>The URL for choosing a password.</returns>
+    public async Task<Result<string>> Add(string email, Guid? by)
     {
-        if (await actions.Add(email, by) is not { } account)
+        var result = await actions.Add(email, by);
+        if (result is not Guid account)
         {
-            return null;
+            return result.Refusal!;
         }
 
         log.UserManaged(FormatActor(by), UserAction.Add, account);
-        return await reset.CreateResetUrl(email);
+        return await reset.CreateResetUrl(email) is { } url ? url : new Refusal.NotFound();
     }
 
     /// <inheritdoc cref="UserActions.Perform"/>
     /// <remarks>Ending a sign-in takes effect immediately on this node, and within a minute on others.</remarks>
-    internal async Task<AccountOutcome> Apply(UserAction action, Guid account, Guid? by)
+    internal async Task<Result<Done>> Apply(UserAction action, Guid account, Guid? by)
     {
-        var outcome = await actions.Perform(action, account, by);
-        if (outcome != AccountOutcome.Succeeded)
+        var result = await actions.Perform(action, account, by);
+        if (result is not Done)
         {
-            return outcome;
+            return result;
         }
 
         cookies.Invalidate(account);
@@ -44,7 +45,7 @@ public sealed class UserOperations(
             log.UserManaged(FormatActor(by), action, account);
         }
 
-        return outcome;
+        return result;
     }
 
     private static string FormatActor(Guid? by) => by?.ToString() ?? "command";

@@ -1,4 +1,5 @@
 using Interview.Data.Sessions;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Questions;
 using Interview.Questions.Kinds;
 using Interview.Questions.Kinds.Cloze;
@@ -80,7 +81,7 @@ internal sealed class RandomSessionPlayer(IServiceProvider services, Guid user, 
         var hints = random.GetItems([0, 0, 0, 1, 2], 1)[0];
         for (var hint = 0; hint < hints; hint++)
         {
-            Assert.Equal(SessionOutcome.Succeeded, await _practice.RecordHint(user, session.Id, item.Index, Cancel));
+            Assert.Equal(new Done(), await _practice.RecordHint(user, session.Id, item.Index, Cancel));
         }
 
         var grade = await Submit(session, item, attempt: 1, DrawResponse(item.Question));
@@ -119,13 +120,13 @@ internal sealed class RandomSessionPlayer(IServiceProvider services, Guid user, 
     {
         var result = await _sessions.Answer(
             new Submission(user, session.Id, item.Index, attempt, response, Confidence: null), Cancel);
-        Assert.True(result.Outcome == AnswerOutcome.Saved, $"{item.Question.Id}: {result.Outcome}. {result.Problem}");
-        return item.Question.GradeAnswer(result.Answer!.Response).Score;
+        Assert.True(result is SavedAnswer, $"{item.Question.Id}: {result.Refusal}");
+        return item.Question.GradeAnswer(result.Succeeded().Answer.Response).Score;
     }
 
     private async Task Reveal(Guid session, int index)
     {
         var item = (await _sessions.Find(user, session, Cancel))!.Items[index];
-        Assert.NotNull(await _practice.Reveal(user, session, item, Cancel));
+        Assert.NotNull((await _practice.Reveal(user, session, item, Cancel)).Succeeded().Copy);
     }
 }
