@@ -4,7 +4,7 @@ using Interview.Simulation.Traces;
 namespace Interview.Questions;
 
 /// <summary>A part of a page of text.</summary>
-public abstract record DocumentPart
+public closed record DocumentPart
 {
     /// <summary>The plain text, for search.</summary>
     public abstract string Plain { get; }

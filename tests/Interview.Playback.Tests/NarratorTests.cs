@@ -189,7 +189,7 @@ public sealed partial class NarratorTests
         NodeBecomes role => [role.Node],
         NodePoints arrow => [arrow.Node, arrow.Target],
         NodesOutlined outline => outline.Members,
-        _ => ((NetworkSplits)action).Groups.SelectMany(group => group),
+        NetworkSplits split => split.Groups.SelectMany(group => group),
     };
 
     /// <summary>Every value of a choice or of a short range; of other numbers, the ends, half, and double.</summary>
@@ -203,7 +203,7 @@ public sealed partial class NarratorTests
             WholeNumber whole =>
                 Around(whole.Min, whole.Max, settings.Whole(whole.Name)).Select(value => Text(decimal.Floor(value))),
             DecimalNumber number => Around(number.Min, number.Max, settings.Number(number.Name)).Select(Text),
-            _ => [Switch.On, Switch.Off],
+            Switch => [Switch.On, Switch.Off],
         }
         select settings.With(parameter.Name, value).Settings).Distinct();
 

@@ -2,13 +2,13 @@ namespace Interview.Judge.Reading;
 
 // The tree that the parser makes. It's smaller than Python's own: comprehensions, stars, and decorators become calls.
 
-internal abstract record Node
+internal closed record Node
 {
     public Extent At { get; init; }
 }
 
 /// <summary>An expression. When it's used as a statement, its value is discarded.</summary>
-internal abstract record Expression : Node;
+internal closed record Expression : Node;
 
 internal sealed record Name(string Id) : Expression;
 

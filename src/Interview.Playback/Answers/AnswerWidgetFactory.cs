@@ -45,7 +45,7 @@ public sealed class AnswerWidgetFactory(QuestionBank bank, Question question, An
                     "The term can have two leaders."),
                 RaftLogSetup logs => CreateForLogs(logs),
                 SandboxSetup sandbox => new WidgetModel(ApplyVerdict(CreateFrame(sandbox)), pageUrl: ""),
-                var setup => CreateForScenario((ScenarioSetup)setup),
+                ScenarioSetup scenario => CreateForScenario(scenario),
             };
         }
         catch (FormatException)

@@ -12,7 +12,7 @@ public static class FactFormatter
         WholeValue whole => WithUnit(whole.Number.ToString("N0", CultureInfo.InvariantCulture), fact.Definition),
         FractionValue fraction => FormatNumber(fraction.Number.ToDouble(), fact.Definition),
         DecimalValue number => FormatNumber(number.Number, fact.Definition),
-        var other => other.Text,
+        YesNoValue or WordValue => fact.Value.Text,
     };
 
     /// <summary>Formats a number with its unit, or as a percentage if it has no unit and is between 0 and 1.</summary>

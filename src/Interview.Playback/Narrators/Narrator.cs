@@ -189,7 +189,7 @@ public abstract class Narrator
         FractionValue fraction => fraction.Number.ToDouble(),
         DecimalValue number => number.Number,
         YesNoValue answer => answer.IsYes ? 1 : 0,
-        _ => double.NaN,
+        WordValue => double.NaN,
     };
 
     /// <summary>The events of a kind, optionally limited to one lane.</summary>

@@ -109,8 +109,8 @@ internal sealed class StatementDescriber(ProgramSystem system, ExecutedStatement
         (IncrementKey, _) => $"Now {Value}",
         (DeleteKey, [1]) => "Deleted",
         (DeleteKey, _) => "Deletes nothing",
-        (_, [1]) => "The TTL is set",
-        _ => "Not found",
+        (ExpireKey, [1]) => "The TTL is set",
+        (ExpireKey, _) => "Not found",
     };
 
     private string DescribeEvents(QueueStatement statement)

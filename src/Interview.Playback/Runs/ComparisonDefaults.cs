@@ -13,7 +13,7 @@ internal static class ComparisonDefaults
         WholeNumber whole => Format(GetOtherWholeNumber(whole, settings)),
         DecimalNumber number => Format(GetOtherDecimal(number, settings)),
         OneOf choice => GetNextChoice(choice, settings),
-        _ => settings.IsOn(parameter.Name) ? Switch.Off : Switch.On,
+        Switch => settings.IsOn(parameter.Name) ? Switch.Off : Switch.On,
     };
 
     private static int GetOtherWholeNumber(WholeNumber parameter, Settings settings)

@@ -44,7 +44,7 @@ public sealed record WidgetControl(Parameter Parameter, string Label, ImmutableA
     {
         WholeNumber range => range.Unit,
         DecimalNumber range => range.Unit,
-        _ => null,
+        Switch or OneOf => null,
     };
 
     public static WidgetControl Create(Parameter parameter, string label) => new(parameter, label, parameter switch
@@ -52,7 +52,7 @@ public sealed record WidgetControl(Parameter Parameter, string Label, ImmutableA
         WholeNumber range => Format(SliderScale.ListStops(range.Min, range.Max, isInteger: true)),
         DecimalNumber range => Format(SliderScale.ListStops(range.Min, range.Max, isInteger: false)),
         OneOf choice => choice.Values.RemoveRange(choice.UnlistedValues, StringComparer.Ordinal),
-        _ => [Switch.Off, Switch.On],
+        Switch => [Switch.Off, Switch.On],
     });
 
     /// <summary>Adds a slider stop or an option for the value in each of the given settings.</summary>
@@ -63,7 +63,7 @@ public sealed record WidgetControl(Parameter Parameter, string Label, ImmutableA
         {
             OneOf choice => this with { Values = [.. choice.Values.Intersect(values, StringComparer.Ordinal)] },
             Switch => this,
-            _ =>
+            WholeNumber or DecimalNumber =>
                 this with { Values = [.. values.OrderBy(value => decimal.Parse(value, CultureInfo.InvariantCulture))] },
         };
     }

@@ -1,12 +1,8 @@
 namespace Interview.Practice.Choosing;
 
 /// <summary>Why a question is asked now.</summary>
-public abstract record Reason
+public closed record Reason
 {
-    private Reason()
-    {
-    }
-
     /// <summary>The question belongs to the learner's weakest topic.</summary>
     /// <param name="Topic">The topic's slug.</param>
     /// <param name="Known">The share of the topic that the learner knows, from 0 to 1.</param>

@@ -221,7 +221,7 @@ public sealed class KeyProof
             HistorySetup => "the history checker",
             ElectionSetup or RaftLogSetup => "the Raft simulator",
             SandboxSetup => "the sandbox",
-            _ => "its program",
+            ProgramSetup => "its program",
         };
         var line = option.Line ?? _run.Line;
         return new ProvedClaim(_question.Id, subject, name, expected, actual, expected == actual, line)

@@ -130,7 +130,7 @@ internal sealed class ClaimSettings(IScenario scenario, Fields fields, FaultList
         Switch { Default: true } => [Switch.On, Switch.Off],
         Switch => [Switch.Off, Switch.On],
         OneOf choice => choice.Values,
-        _ => [],
+        WholeNumber or DecimalNumber => [],
     };
 
     /// <summary>Returns a value's errors that don't depend on the candidate's settings.</summary>

@@ -95,7 +95,7 @@ internal static class FamilyReader
             YamlList list =>
                 [.. list.Items.OfType<YamlText>().Select(item => item.Value).Where(text => text.Length > 0)],
             YamlText text => ParseRange(text.Value),
-            _ => [],
+            YamlMap => [],
         };
         if (values.IsEmpty)
         {

@@ -10,7 +10,7 @@ namespace Interview.Questions.Kinds;
 /// The canonical response is the indexes of the picked options in the order of the file, ascending, with commas:
 /// <c>2</c> or <c>0,3</c>. It does not depend on the order in which they were shown.
 /// </remarks>
-public abstract record ChoiceQuestion : Question
+public closed record ChoiceQuestion : Question
 {
     // A real response has at most nine entries, so longer input is rejected.
     private const int MaxSubmittedLength = 100;

@@ -4,7 +4,7 @@ namespace Interview.Questions.Reading;
 
 /// <summary>A YAML node with its line number, for error messages.</summary>
 /// <param name="Line">The line of the file, from 1.</param>
-public abstract record YamlNode(int Line);
+public closed record YamlNode(int Line);
 
 /// <summary>A single value.</summary>
 public sealed record YamlText(int Line, string Value) : YamlNode(Line)

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Questions.Runs;
 
 /// <summary>Something that a question runs.</summary>
-public abstract record RunSetup
+public closed record RunSetup
 {
     /// <summary>The name of the case, if the question tries each option in several.</summary>
     public string? Case { get; init; }

@@ -41,7 +41,7 @@ public sealed record ScenarioSetup(string Link) : RunSetup
         YesNoValue answer => answer.IsYes,
         FractionValue fraction => ToDecimal(fraction.Number.ToDouble()),
         DecimalValue number => ToDecimal(number.Number),
-        _ => Parse(value.Text),
+        WholeValue or WordValue => Parse(value.Text),
     };
 
     /// <summary>A fact can be far beyond a decimal's range, such as the time between two false alarms.</summary>

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Questions.Stories;
 
 /// <summary>A visual change in a story's animated diagram.</summary>
-public abstract record StageAction;
+public closed record StageAction;
 
 /// <summary>An action that sends a message. Multiple senders or receivers mean simultaneous messages.</summary>
 /// <param name="From">Who sends it.</param>

@@ -138,7 +138,6 @@ internal static class StoryChecks
         NodesOutlined outline => outline.Members,
         NodePoints arrow => [arrow.Node, arrow.Target],
         NetworkSplits split => split.Groups.SelectMany(group => group),
-        _ => [],
     };
 
     private static IEnumerable<string> FindProblems(ReadSituation read, ScenarioRun run, string? invariant)

@@ -33,24 +33,31 @@ public sealed record BrokerState(Sequence<long> Committed, long LastId, Sequence
     internal (BrokerState Queue, Sequence<long> Ids) Execute(int thread, QueueStatement statement)
     {
         var client = Clients[thread];
-        switch (statement)
+        return statement switch
         {
-            case AppendEvent:
-                var id = LastId + 1;
-                return (With(thread, client with { Inserted = client.Inserted.Add(id) }) with { LastId = id }, [id]);
-            case ClaimEvents claim:
-                var locked = Clients.Where((_, other) => other != thread).SelectMany(other => other.Locked);
-                Sequence<long> claimed = [.. ListVisible(client).Except(locked).Take((int)claim.Limit)];
-                var claimer = client with { Batch = claimed, Locked = [.. client.Locked, .. claimed] };
-                return (With(thread, claimer), claimed);
-            case PollEvents poll:
-                Sequence<long> found = [.. Poll(client, poll.Mode)];
-                return (With(thread, client with { Batch = found, Polled = [.. client.Polled, .. found] }), found);
-            case DeleteEvents:
-                return (With(thread, client with { Deleted = [.. client.Deleted, .. client.Batch] }), client.Batch);
-            default:
-                return (this with { Published = [.. Published, .. client.Batch] }, client.Batch);
+            AppendEvent => Append(),
+            ClaimEvents claim => Claim((int)claim.Limit),
+            PollEvents poll => TakeBatch([.. Poll(client, poll.Mode)]),
+            DeleteEvents =>
+                (With(thread, client with { Deleted = [.. client.Deleted, .. client.Batch] }), client.Batch),
+            PublishEvents => (this with { Published = [.. Published, .. client.Batch] }, client.Batch),
+        };
+
+        (BrokerState, Sequence<long>) Append()
+        {
+            var id = LastId + 1;
+            return (With(thread, client with { Inserted = client.Inserted.Add(id) }) with { LastId = id }, [id]);
         }
+
+        (BrokerState, Sequence<long>) Claim(int limit)
+        {
+            var locked = Clients.Where((_, other) => other != thread).SelectMany(other => other.Locked);
+            Sequence<long> claimed = [.. ListVisible(client).Except(locked).Take(limit)];
+            return (With(thread, client with { Batch = claimed, Locked = [.. client.Locked, .. claimed] }), claimed);
+        }
+
+        (BrokerState, Sequence<long>) TakeBatch(Sequence<long> found) =>
+            (With(thread, client with { Batch = found, Polled = [.. client.Polled, .. found] }), found);
     }
 
     internal BrokerState Commit(int thread) => RollBack(thread) with

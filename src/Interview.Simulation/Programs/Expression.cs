@@ -2,12 +2,8 @@ namespace Interview.Simulation.Programs;
 
 /// <summary>An integer expression that adds and subtracts literals and variables, such as <c>v + 1</c>.</summary>
 /// <remarks>Arithmetic is 64-bit and wraps on overflow.</remarks>
-public abstract record Expression
+public closed record Expression
 {
-    private protected Expression()
-    {
-    }
-
     public abstract IEnumerable<string> Names { get; }
 
     internal abstract int Terms { get; }
@@ -72,12 +68,8 @@ public abstract record Expression
 }
 
 /// <summary>An expression without an operator.</summary>
-public abstract record Term : Expression
+public closed record Term : Expression
 {
-    private protected Term()
-    {
-    }
-
     internal override int Terms => 1;
 }
 

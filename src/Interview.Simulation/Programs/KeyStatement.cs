@@ -1,7 +1,7 @@
 namespace Interview.Simulation.Programs;
 
 /// <summary>A Redis command. It never waits, and a rollback doesn't undo it.</summary>
-public abstract record KeyStatement(string Key) : Statement;
+public closed record KeyStatement(string Key) : Statement;
 
 /// <summary><c>get cache -> v</c>.</summary>
 public sealed record GetKey(string Key, string Local) : KeyStatement(Key);

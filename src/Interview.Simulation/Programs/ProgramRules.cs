@@ -197,7 +197,7 @@ public static class ProgramRules
         Sum sum => ExpressionFault(sum.Left) ?? ExpressionFault(sum.Right),
         Difference difference => ExpressionFault(difference.Left) ?? ExpressionFault(difference.Right),
         Literal { Text: null } literal when IsTooLarge(literal.Number) => TooLarge,
-        _ => null,
+        Term => null,
     };
 
     internal static bool IsTooLarge(long number) => number is < -MaxLiteral or > MaxLiteral;

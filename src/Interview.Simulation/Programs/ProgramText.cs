@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Interview.Simulation.Programs.Sql;
 
 namespace Interview.Simulation.Programs;
 
@@ -101,7 +102,7 @@ public static class ProgramText
         PollEvents poll => $"poll by {poll.Mode.ToString().ToLowerInvariant()}",
         PublishEvents => "publish",
         DeleteEvents => "delete",
-        _ => "skip",
+        Skip or SetIsolationLevel or SqlCommand => "skip",
     };
 
     /// <summary>Parses a program with threads A, B, and so on, generating each one's steps from its index.</summary>
@@ -150,7 +151,6 @@ public static class ProgramText
         Named named => named.Name,
         Sum sum => $"{Format(sum.Left)} + {Format(sum.Right)}",
         Difference difference => $"{Format(difference.Left)} - {Format(difference.Right)}",
-        _ => string.Empty,
     };
 
     private static string Format(Update update)
@@ -209,7 +209,7 @@ public static class ProgramText
         IncrementKey add => Invariant($"incr {add.Key} by {add.Amount}") + Optional(" -> ", add.Local),
         ExpireKey expire => Invariant($"expire {expire.Key} {expire.TtlSeconds}"),
         DeleteKey { Expected: { } expected } => $"del {command.Key} if {Format(expected)}",
-        _ => $"del {command.Key}",
+        DeleteKey => $"del {command.Key}",
     };
 
     private static string FormatLoss(CompareAndSet swap) => swap switch

@@ -1,7 +1,7 @@
 namespace Interview.Simulation.Programs;
 
 /// <summary>A statement on the program's queue: a PostgreSQL table of events, used at Read Committed.</summary>
-public abstract record QueueStatement : Statement;
+public closed record QueueStatement : Statement;
 
 /// <summary><c>append</c>: inserts an event. It gets its ID now, but is visible only after the commit.</summary>
 public sealed record AppendEvent : QueueStatement;

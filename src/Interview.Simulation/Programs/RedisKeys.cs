@@ -23,7 +23,7 @@ public static class RedisKeys
             IncrementKey increment => Increment(state, key, increment.Amount),
             ExpireKey expire when exists => (Put(state, key, value, expire.TtlSeconds), [1]),
             DeleteKey delete when exists && IsExpected(value, delete, locals) => (Remove(state, key), [1]),
-            _ => (state, [0]),
+            ExpireKey or DeleteKey => (state, [0]),
         };
     }
 

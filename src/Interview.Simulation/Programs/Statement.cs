@@ -7,12 +7,8 @@ namespace Interview.Simulation.Programs;
 /// A statement outside a transaction is committed and visible at once. A statement whose check fails ends the thread:
 /// its open transaction is rolled back, its locks are released, and its later steps do nothing.
 /// </remarks>
-public abstract record Statement
+public closed record Statement
 {
-    private protected Statement()
-    {
-    }
-
     /// <summary>Replaces the race widget's description of the result.</summary>
     public string? Label { get; init; }
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Interview.Simulation.Programs.Sql;
 
 namespace Interview.Simulation.Programs;
 
@@ -65,7 +66,7 @@ internal sealed partial class StatementRun(ConcurrentProgram program, Counting c
             state, program.Counters.IndexOf(count.Counter), count.Amount, Describe($"counts {count.Counter}")),
         CountOnce count => IncrementOnce(state, program.Counters.IndexOf(count.Counter), count.Counter),
         Crash => Stop(state, thread, ThreadEnd.Crashed, "crashes"),
-        _ => new(state, "does nothing"),
+        Skip or SetIsolationLevel or SqlCommand => new(state, "does nothing"),
     };
 
     private static ProgramState StoppedState(ProgramState state, int thread, ThreadEnd end)

@@ -94,7 +94,7 @@ internal sealed class ThreadRules(ConcurrentProgram program, int thread)
             After after => CheckAfter(after, earlierInStep),
             KeyStatement command => CheckCommand(command),
             QueueStatement queued => CheckQueue(queued),
-            _ => null,
+            Sleep or Skip or SetIsolationLevel or SqlCommand => null,
         };
     }
 

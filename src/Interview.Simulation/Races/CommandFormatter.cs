@@ -172,7 +172,7 @@ public sealed class CommandFormatter(ConcurrentProgram program, ExecutedStatemen
         ExpireKey expire => Redis($"EXPIRE {command.Key} {Format(expire.TtlSeconds * TimeScale)}"),
         DeleteKey { Expected: { } expected } =>
             Redis($"EVAL \"{DeleteIfEqual}\" 1 {command.Key} {Format(expected, row: null)}", "== ARGV[1]"),
-        _ => Redis($"DEL {command.Key}"),
+        DeleteKey => Redis($"DEL {command.Key}"),
     };
 
     private Command FormatSet(SetKey set)
@@ -209,7 +209,7 @@ public sealed class CommandFormatter(ConcurrentProgram program, ExecutedStatemen
                 Sql($"SELECT id FROM {table} WHERE {Horizon}{afterLast} ORDER BY txid, id", Horizon),
             PollEvents => Sql($"SELECT id FROM {log} OFFSET {Format(client.Polled.Count)}", log),
             DeleteEvents => Sql($"DELETE FROM {table} WHERE id IN ({(batch.Length > 0 ? batch : "NULL")})"),
-            _ => Code($"publish({batch})"),
+            PublishEvents => Code($"publish({batch})"),
         };
     }
 
@@ -230,7 +230,7 @@ public sealed class CommandFormatter(ConcurrentProgram program, ExecutedStatemen
         {
             Sum sum => $"{Format(sum.Left, row)} + {Format(sum.Right, row)}",
             Difference difference => $"{Format(difference.Left, row)} - {Format(difference.Right, row)}",
-            _ => GetColumn(Find(expression.Names.Single())),
+            Term => GetColumn(Find(expression.Names.Single())),
         };
     }
 

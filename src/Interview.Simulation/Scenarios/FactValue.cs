@@ -4,7 +4,7 @@ using System.Numerics;
 namespace Interview.Simulation.Scenarios;
 
 /// <summary>The value of a fact: a whole number, an exact fraction, a decimal, a yes or no, or a word.</summary>
-public abstract record FactValue
+public closed record FactValue
 {
     /// <summary>The value as text, in the form that a learner reads and types.</summary>
     public abstract string Text { get; }

@@ -21,7 +21,7 @@ internal sealed record NearValue(string Text, decimal Distance)
         WholeNumber whole => Numbers(whole.Min, whole.Max, present, isWhole: true),
         DecimalNumber number => Numbers(number.Min, number.Max, present, isWhole: false),
         OneOf choice => Words(choice.Values, present),
-        _ => Words([Switch.Off, Switch.On], present),
+        Switch => Words([Switch.Off, Switch.On], present),
     };
 
     private static ImmutableArray<NearValue> Words(ImmutableArray<string> values, string present) =>

@@ -6,7 +6,7 @@ namespace Interview.Simulation.Scenarios;
 /// <param name="Name">The name in URLs and question files, such as <c>w</c>.</param>
 /// <param name="Label">The name that a learner sees, such as "W, write quorum".</param>
 /// <param name="Meaning">A one-sentence description.</param>
-public abstract record Parameter(string Name, string Label, string Meaning);
+public closed record Parameter(string Name, string Label, string Meaning);
 
 /// <summary>A scenario parameter that takes an integer within a range.</summary>
 /// <param name="Name">The name in URLs.</param>

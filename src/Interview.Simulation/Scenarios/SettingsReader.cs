@@ -31,8 +31,6 @@ internal sealed class SettingsReader(IScenario scenario, SettingWords? words)
                 Switch option => ReadOption(option, [Switch.Of(option.Default), Switch.Of(!option.Default)], text),
                 OneOf { IsValidCustomValue: { } isValid } when text is not null && isValid(text) => text,
                 OneOf option => ReadOption(option, option.Values, text),
-                _ =>
-                    throw new InvalidOperationException($"{parameter.GetType().Name} isn't a known kind of parameter."),
             });
         }
 

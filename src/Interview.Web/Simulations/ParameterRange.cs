@@ -11,7 +11,7 @@ internal static class ParameterRange
     {
         WholeNumber number => FormatRange(number.Min, settings.Largest(number), number.Unit),
         DecimalNumber number => FormatRange(number.Min, number.Max, number.Unit),
-        _ => "",
+        Switch or OneOf => "",
     };
 
     private static string FormatRange(decimal min, decimal max, string unit) =>

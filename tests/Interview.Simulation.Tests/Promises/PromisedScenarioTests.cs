@@ -40,7 +40,7 @@ public sealed class PromisedScenarioTests
         DecimalNumber number => string.Create(
             CultureInfo.InvariantCulture, $"{number.Min:0.############}..{number.Max:0.############}"),
         OneOf one => Joined(one.Values),
-        _ => $"{Switch.Off}|{Switch.On}",
+        Switch => $"{Switch.Off}|{Switch.On}",
     };
 
     /// <summary>The query that raises a bound, and the one that bounds it in turn.</summary>

@@ -59,7 +59,7 @@ internal static class TriedSettings
         WholeNumber whole => [.. Enumerable.Range(whole.Min, whole.Max - whole.Min + 1).Select(value => Text(value))],
         DecimalNumber number => [Text(number.Min), Text(number.Max)],
         OneOf one => [.. one.Values],
-        _ => [Switch.Off, Switch.On],
+        Switch => [Switch.Off, Switch.On],
     };
 
     private static string Drawn(Parameter parameter, Xoshiro256 random) => parameter switch

@@ -84,7 +84,7 @@ public sealed record RunChange(string Link, string Setting, string From, string 
         Switch => [Switch.On, Switch.Off],
         OneOf choice => choice.Values.Except(choice.UnlistedValues, StringComparer.Ordinal),
         WholeNumber => [Format(settings.Whole(parameter.Name) - 1), Format(settings.Whole(parameter.Name) + 1)],
-        _ => [Format(settings.Number(parameter.Name) * 2)],
+        DecimalNumber => [Format(settings.Number(parameter.Name) * 2)],
     };
 
     private static string Format(decimal number) => number.ToString(CultureInfo.InvariantCulture);

@@ -1,7 +1,7 @@
 namespace Interview.Judge.Running.Values;
 
 /// <summary>Code, a class, a module, or a built-in function: it's the same in every state.</summary>
-internal abstract class Definition(string name, Author author)
+internal closed class Definition(string name, Author author)
 {
     public string Name => name;
 
@@ -20,7 +20,7 @@ internal enum Author
 }
 
 /// <summary>A module or a class.</summary>
-internal abstract class Namespace(string name, Author author) : Definition(name, author)
+internal closed class Namespace(string name, Author author) : Definition(name, author)
 {
     /// <summary>
     /// The members that were set while the program was loaded and that refer to no object. All others, and every later

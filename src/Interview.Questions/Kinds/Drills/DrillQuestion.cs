@@ -6,7 +6,7 @@ using Interview.Simulation.Scenarios;
 namespace Interview.Questions.Kinds.Drills;
 
 /// <summary>A question that the simulator grades, so its file contains no answer.</summary>
-public abstract record DrillQuestion : Question
+public closed record DrillQuestion : Question
 {
     /// <summary>How long a drill usually takes.</summary>
     internal const int UsualMinutes = 4;

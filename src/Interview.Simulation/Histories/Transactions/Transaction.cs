@@ -10,7 +10,7 @@ public sealed record Transaction(string Name, OperationEnd End, ImmutableArray<L
 
 /// <summary>One step of a transaction.</summary>
 /// <param name="Key">The name of the list.</param>
-public abstract record ListStep(string Key);
+public closed record ListStep(string Key);
 
 /// <summary>A transaction step that appends a number to a list.</summary>
 /// <param name="Key">The name of the list.</param>

@@ -62,7 +62,8 @@ internal sealed class InsertedRows : ITableModel
     {
         SqlInsert insert => TranslateInsert(insert),
         SqlSelect select => [TranslateSelect(select, locals) with { RowLimit = GetRowLimit(select) }],
-        _ => throw new UnsupportedSqlException("a table that clients both insert into and update isn't modeled."),
+        SqlUpdate =>
+            throw new UnsupportedSqlException("a table that clients both insert into and update isn't modeled."),
     };
 
     private static int? GetRowLimit(SqlSelect select) => select.IsAggregate ? null : select.Limit;

@@ -1,7 +1,7 @@
 namespace Interview.Simulation.Programs.Sql;
 
 /// <summary>A SQL statement as it was typed. It's translated once all uses of its table are known.</summary>
-internal abstract record SqlCommand(string Table) : Statement
+internal closed record SqlCommand(string Table) : Statement
 {
     public IReadOnlyList<SqlCondition> Where { get; init; } = [];
 

@@ -111,7 +111,7 @@ internal sealed class BackupSandbox(SandboxPlan plan, SandboxRun run) : SandboxS
             replica.Log.Count,
             index => new(Format(replica.Log[index]), replica.LogEpoch + 1, _saved.Contains(replica.Log[index]))),
         ReplicationClient client => new("client", GetClientLabel(client)),
-        _ => new("monitor", "monitor"),
+        Monitor => new("monitor", "monitor"),
     };
 
     public override MessageBadge GetBadge(PendingEvent flight)
@@ -139,7 +139,7 @@ internal sealed class BackupSandbox(SandboxPlan plan, SandboxRun run) : SandboxS
     {
         Replica { IsPrimary: true } => "Writes fail until the monitor's timer runs out and it promotes a backup.",
         Replica => "The primary continues as long as one backup answers.",
-        _ => "Writes continue, but nothing can replace the primary now.",
+        Monitor or ReplicationClient => "Writes continue, but nothing can replace the primary now.",
     };
 
     public override string DescribeRestart(int self) =>

@@ -65,7 +65,7 @@ internal sealed class LeaseSandbox(SandboxPlan plan, SandboxRun run) : SandboxSy
         {
             Cells = [new(Names[holder], GetHue(holder), Full: true)],
         },
-        var process => new("grantor", process is LeaseGrantor { Promised: LeaseGrantor.Unknown } ? "unsure" : "free")
+        LeaseGrantor grantor => new("grantor", grantor.Promised == LeaseGrantor.Unknown ? "unsure" : "free")
         {
             Cells = [new("", 0, Full: false)],
         },

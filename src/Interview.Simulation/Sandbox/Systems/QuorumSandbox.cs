@@ -111,7 +111,7 @@ internal sealed class QuorumSandbox(SandboxPlan plan, SandboxRun run) : SandboxS
             {
                 AbdQuery query => query.Responses.Count(item => item is not null),
                 AbdRecord record => System.Numerics.BitOperations.PopCount(record.Acknowledged),
-                _ => 0,
+                null => 0,
             },
             Cells = [new(Format(value), value, Full: true)],
         };

@@ -7,7 +7,7 @@ namespace Interview.Simulation.Scenarios.Drills;
 /// <remarks>
 /// The learner chooses the steps in a <see cref="RunDrill"/>, and the settings in a <see cref="SettingsDrill"/>.
 /// </remarks>
-public abstract class BreakDrill
+public closed class BreakDrill
 {
     private readonly Lazy<BreakSearch> _search;
 

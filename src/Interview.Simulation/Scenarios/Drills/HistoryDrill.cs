@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Simulation.Scenarios.Drills;
 
 /// <summary>An exercise in classifying a history. A consistency checker computes the correct answer.</summary>
-public abstract class HistoryDrill
+public closed class HistoryDrill
 {
     private readonly Lazy<HistoryFinding> _finding;
 

@@ -76,7 +76,7 @@ internal sealed class SettingsSpace
     {
         WholeNumber whole => (long)whole.Max - whole.Min < MaxValues,
         DecimalNumber => false,
-        _ => true,
+        Switch or OneOf => true,
     };
 
     private static ImmutableArray<string> GetOtherValues(Parameter parameter, string value) =>
@@ -93,7 +93,6 @@ internal sealed class SettingsSpace
         DecimalNumber number => SampleRange(number.Min, number.Max).Select(Text),
         Switch => [Switch.On, Switch.Off],
         OneOf choice => choice.Values,
-        _ => [],
     };
 
     private static IEnumerable<decimal> SampleRange(decimal from, decimal to) =>

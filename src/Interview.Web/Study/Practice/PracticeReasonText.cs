@@ -14,7 +14,6 @@ internal static class PracticeReasonText
         Reason.NewQuestion => "New to you.",
         Reason.LongAgo past =>
             $"Nothing is new or needs a review. You last saw this one {TimeText.FormatAgo(now - past.LastAt)}.",
-        _ => throw new ArgumentOutOfRangeException(nameof(why), why, "This reason has no description."),
     };
 
     private static string GetTopicTitle(string topic, QuestionBank bank) => bank.FindTopic(topic)?.Title ?? topic;

@@ -26,7 +26,7 @@ internal readonly record struct Sequencer(int Clock, int Server)
 /// <summary>The phase of a client request that an ABD server is coordinating.</summary>
 /// <param name="Request">The client's request ID.</param>
 /// <param name="Client">The client's process index.</param>
-internal abstract record AbdPhase(int Request, int Client);
+internal closed record AbdPhase(int Request, int Client);
 
 /// <summary>ABD phase 1: querying a majority for the latest version.</summary>
 /// <param name="Request">The client's request ID.</param>

@@ -57,7 +57,7 @@ internal sealed class LeaseNode(LeaseOptions options)
             (LeaseGrantor, _) => new LeaseGrantor(LeaseGrantor.Nobody),
             (LeaseHolder holder, InputKind.Deliver) => CountGrant(holder, input.From, input.Message),
             (LeaseHolder holder, _) when input.Timer == RetryTimer => RequestLease(holder, effects),
-            _ => EndRound((LeaseHolder)state, effects),
+            (LeaseHolder holder, _) => EndRound(holder, effects),
         };
 
     /// <inheritdoc/>
@@ -111,7 +111,6 @@ internal sealed class LeaseNode(LeaseOptions options)
         LeaseGrantor { Promised: >= 0 } node => new StateChange("promised to", Lane(node.Promised).Id),
         LeaseGrantor { Promised: LeaseGrantor.Nobody } => new StateChange("promised to", "nobody"),
         LeaseGrantor => new StateChange("promised to", "unknown"),
-        _ => throw new InvalidOperationException($"{state.GetType().Name} isn't a process in the lease protocol."),
     });
 
     /// <inheritdoc/>

@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 namespace Interview.Simulation.Clusters.Protocols.LeaderLease;
 
 /// <summary>The volatile state of a lease grantor or holder.</summary>
-internal abstract record LeaseProcess;
+internal closed record LeaseProcess;
 
 /// <summary>The state of a grantor.</summary>
 /// <param name="Promised">The process to which it has promised the lease, <see cref="Nobody"/> or

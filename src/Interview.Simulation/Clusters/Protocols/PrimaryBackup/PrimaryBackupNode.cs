@@ -66,7 +66,7 @@ internal sealed class PrimaryBackupNode(ReplicationOptions options)
             (Monitor node, InputKind.Deliver) => OnMonitorMessage(node, input.From, input.Message, effects),
             (Monitor node, _) => Seal(node, effects),
             (ReplicationClient node, InputKind.Deliver) => OnClientMessage(node, input.Message),
-            _ => Write((ReplicationClient)state, effects),
+            (ReplicationClient node, _) => Write(node, effects),
         };
 
     /// <inheritdoc/>

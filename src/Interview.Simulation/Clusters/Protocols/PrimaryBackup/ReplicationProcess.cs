@@ -1,7 +1,7 @@
 namespace Interview.Simulation.Clusters.Protocols.PrimaryBackup;
 
 /// <summary>The state of a replica, monitor, or client in the primary-backup protocol.</summary>
-internal abstract record ReplicationProcess;
+internal closed record ReplicationProcess;
 
 /// <summary>The state of a replica. Only the constructor parameters survive a crash.</summary>
 /// <param name="Epoch">The latest known epoch. Primaries of older epochs are rejected.</param>

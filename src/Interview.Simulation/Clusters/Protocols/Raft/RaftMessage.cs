@@ -1,11 +1,11 @@
 namespace Interview.Simulation.Clusters.Protocols.Raft;
 
 /// <summary>A Raft message. Processes are indexed from 0, with servers before clients.</summary>
-public abstract record RaftMessage;
+public closed record RaftMessage;
 
 /// <summary>A message between servers; each carries a term.</summary>
 /// <param name="Term">The sender's term, or the one for which a vote is asked.</param>
-public abstract record RaftServerMessage(int Term) : RaftMessage;
+public closed record RaftServerMessage(int Term) : RaftMessage;
 
 /// <summary>Raft's RequestVote request.</summary>
 /// <param name="Term">The term in which the sender would lead.</param>

@@ -105,7 +105,7 @@ public sealed class RaftNode : INode<RaftProcess, RaftMessage>, INarratedNode<Ra
             AppendRequest message => _replication.OnAppendRequest(step, server, message),
             AppendReply message => _replication.OnAppendReply(step, server, message),
             ClientRequest message => _requests.OnRequest(step, server, message),
-            _ => server,
+            ClientReply or ClientRefusal => server,
         };
     }
 

@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 namespace Interview.Simulation.Clusters.Protocols.Raft;
 
 /// <summary>The state of a process of a Raft cluster: a server or a client.</summary>
-public abstract record RaftProcess;
+public closed record RaftProcess;
 
 /// <summary>The state of a Raft server. Only the term, vote, and log survive a crash.</summary>
 /// <param name="Term">The current term; at least 0.</param>

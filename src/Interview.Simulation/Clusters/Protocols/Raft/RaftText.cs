@@ -32,7 +32,7 @@ internal sealed class RaftText(RaftOptions options)
             $"\"{DescribeCommand(command.Kind, command.Value)}\"{Serial(", serial", command.Serial)}",
         ClientReply sent => Text($"the result {sent.Value}{Serial(" for serial", sent.Serial)}"),
         ClientRefusal { Leader: >= 0 } sent => $"a hint that {Name(sent.Leader)} leads",
-        _ => "a note that it does not lead",
+        ClientRefusal => "a note that it does not lead",
     };
 
     public void DescribeState(RaftProcess state, ICollection<StateChange> into)

@@ -46,37 +46,25 @@ internal sealed class SagaNode(SagaOptions options)
     }
 
     /// <inheritdoc/>
-    public SagaProcess On(int self, in SagaProcess state, in Input<SagaMessage> input, Effects<SagaMessage> effects)
-    {
-        switch (state)
+    public SagaProcess On(int self, in SagaProcess state, in Input<SagaMessage> input, Effects<SagaMessage> effects) =>
+        state switch
         {
-            case SagaOrchestrator { IsOver: true }:
-                return state;
-            case SagaOrchestrator orchestrator when input.Kind == InputKind.Timer:
-                return SendCommand(orchestrator, effects);
-            case SagaOrchestrator orchestrator:
-                var after = _orchestration.OnReply(orchestrator, input.Message);
-                if (after is null)
-                {
-                    return state;
-                }
-
-                return SendCommand(after, effects);
-            case SagaService service when input.Kind == InputKind.Timer:
-                return SagaHandlers.OnTimer(self, service, input.Timer, effects);
-            case SagaService service:
-                return _handlers.OnMessage(self, service, input.From, input.Message, effects);
-            default:
-                return Read((SagaReader)state, input, effects);
-        }
-    }
+            SagaOrchestrator { IsOver: true } => state,
+            SagaOrchestrator orchestrator when input.Kind == InputKind.Timer => SendCommand(orchestrator, effects),
+            SagaOrchestrator orchestrator =>
+                _orchestration.OnReply(orchestrator, input.Message) is { } after ? SendCommand(after, effects) : state,
+            SagaService service when input.Kind == InputKind.Timer =>
+                SagaHandlers.OnTimer(self, service, input.Timer, effects),
+            SagaService service => _handlers.OnMessage(self, service, input.From, input.Message, effects),
+            SagaReader reader => Read(reader, input, effects),
+        };
 
     /// <inheritdoc/>
     public SagaProcess Restart(int self, in SagaProcess crashed, Effects<SagaMessage> effects) => crashed switch
     {
         SagaOrchestrator { IsOver: false } orchestrator => SendCommand(orchestrator, effects),
         SagaService service => service with { IsUndoing = false },
-        _ => crashed,
+        SagaOrchestrator or SagaReader => crashed,
     };
 
     /// <inheritdoc/>

@@ -1,7 +1,7 @@
 namespace Interview.Simulation.Clusters.Protocols.Saga;
 
 /// <summary>The state of a saga's orchestrator, service, or reader.</summary>
-internal abstract record SagaProcess;
+internal closed record SagaProcess;
 
 /// <summary>The state of the orchestrator; all of it is durable.</summary>
 /// <param name="Stage">A saga's current phase or final outcome.</param>

@@ -41,7 +41,7 @@ internal sealed class CommitNode(CommitOptions options)
             (Coordinator node, _) => _coordinator.OnTimer(self, node, input.Timer, effects),
             (Participant node, InputKind.Deliver) =>
                 _participant.OnMessage(self, node, input.From, input.Message, effects),
-            _ => _participant.OnTimer(self, (Participant)state, input.Timer, effects),
+            (Participant node, _) => _participant.OnTimer(self, node, input.Timer, effects),
         };
 
     /// <inheritdoc/>

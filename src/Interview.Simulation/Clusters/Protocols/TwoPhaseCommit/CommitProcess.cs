@@ -1,7 +1,7 @@
 namespace Interview.Simulation.Clusters.Protocols.TwoPhaseCommit;
 
 /// <summary>The state of a two-phase commit coordinator or participant.</summary>
-internal abstract record CommitProcess;
+internal closed record CommitProcess;
 
 /// <summary>The state of a coordinator. Only the constructor parameters, which form its log, survive a crash.</summary>
 /// <param name="Promised">The highest ballot promised; at least 0.</param>

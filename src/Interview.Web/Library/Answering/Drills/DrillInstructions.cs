@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Interview.Questions.Kinds.Claim;
 using Interview.Questions.Kinds.Drills;
 using Interview.Questions.Kinds.Fix;
@@ -19,6 +18,5 @@ internal static class DrillInstructions
         HistoryQuestion or PredictQuestion => null,
         ScheduleQuestion { Drill: SettingsDrill } => "Find settings with which the system breaks the invariant.",
         ScheduleQuestion => "You're in control of this system. Make it break the invariant.",
-        _ => throw new UnreachableException($"The kind \"{drill.Kind}\" has no instructions."),
     };
 }

@@ -22,6 +22,5 @@ internal static class TransactionLabels
     {
         AppendStep append => $"append {append.Value} to {append.Key}",
         ReadStep read => $"read {read.Key} → {read.Text}",
-        _ => step.Key,
     };
 }

@@ -3,6 +3,8 @@ using Interview.Questions;
 using Interview.Questions.Kinds.Claim;
 using Interview.Questions.Kinds.Drills;
 using Interview.Questions.Kinds.Fix;
+using Interview.Questions.Kinds.History;
+using Interview.Questions.Kinds.Predict;
 using Interview.Questions.Kinds.Schedule;
 using Interview.Simulation.Scenarios.Drills;
 
@@ -48,7 +50,7 @@ internal static class DrillFeedback
             ClaimQuestion { Drill.IsTrue: false } when response == ClaimQuestion.Holds =>
                 [RichText.Of("The claim is false.")],
             ScheduleQuestion or ClaimQuestion => grade.Findings,
-            _ => [],
+            HistoryQuestion or PredictQuestion => [],
         };
     }
 
