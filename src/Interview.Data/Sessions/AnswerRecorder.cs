@@ -19,7 +19,7 @@ internal sealed class AnswerRecorder(
 
     /// <summary>Commits an answer, or returns why it was rejected.</summary>
     /// <exception cref="DatabaseUnavailableException">Nothing was saved; it's safe to retry.</exception>
-    public async Task<Result<SavedAnswer>> Record(Submission submission, CancellationToken cancel)
+    public async Task<Result<RecordedAnswer>> Record(Submission submission, CancellationToken cancel)
     {
         try
         {
@@ -99,7 +99,7 @@ internal sealed class AnswerRecorder(
         if (refusal is AnswerRefusal.AnsweredElsewhere { Kept: { } kept }
             && AnswerRules.IsDuplicate(submission, reading, kept))
         {
-            return new GradedAnswer(snapshot, new SavedAnswer(kept, isSettled), Attempt: null);
+            return new GradedAnswer(snapshot, new RecordedAnswer(kept, isSettled), Attempt: null);
         }
 
         if (refusal is not null)
@@ -109,11 +109,11 @@ internal sealed class AnswerRecorder(
 
         var attempt = CreateGradedAttempt(submission, session, item, question, reading.Response!, now);
         var answer = attempt.ToGivenAnswer();
-        var result = new SavedAnswer(answer, AnswerRules.IsSettled(session.Mode, question, answer, item.IsShown));
+        var result = new RecordedAnswer(answer, AnswerRules.IsSettled(session.Mode, question, answer, item.IsShown));
         return new GradedAnswer(snapshot, result, attempt);
     }
 
-    private async Task<Result<SavedAnswer>> Save(Submission submission, CancellationToken cancel)
+    private async Task<Result<RecordedAnswer>> Save(Submission submission, CancellationToken cancel)
     {
         var (result, drill) = await transactions.Run(db => TrySave(db, submission, graded: null), cancel);
         while (!result.HasValue)
@@ -129,7 +129,7 @@ internal sealed class AnswerRecorder(
     /// Returns the result, or else a drill for the caller to grade first: that runs a simulation, which is too slow for
     /// a transaction.
     /// </summary>
-    private async Task<(Result<SavedAnswer>? Result, ItemSnapshot? Drill)> TrySave(
+    private async Task<(Result<RecordedAnswer>? Result, ItemSnapshot? Drill)> TrySave(
         InterviewDb db, Submission submission, GradedAnswer? graded)
     {
         await db.LockSession(submission.Session);
@@ -159,7 +159,7 @@ internal sealed class AnswerRecorder(
         return (graded.Result, null);
     }
 
-    private sealed record GradedAnswer(ItemSnapshot Snapshot, Result<SavedAnswer> Result, AttemptRow? Attempt);
+    private sealed record GradedAnswer(ItemSnapshot Snapshot, Result<RecordedAnswer> Result, AttemptRow? Attempt);
 
     private sealed record ItemSnapshot(
         SessionRow Session, SessionItemRow Item, Question Question, AttemptRow? LastAttempt, DateTimeOffset Now)

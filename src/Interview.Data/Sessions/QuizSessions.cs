@@ -61,7 +61,7 @@ public sealed class QuizSessions(
     /// <param name="submission">The unvalidated submission.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <exception cref="DatabaseUnavailableException">Nothing was saved; it's safe to retry.</exception>
-    public Task<Result<SavedAnswer>> Answer(Submission submission, CancellationToken cancel = default)
+    public Task<Result<RecordedAnswer>> Answer(Submission submission, CancellationToken cancel = default)
     {
         // Record the arrival time before the answer waits in the session's write queue.
         var received = submission with { ReceivedAt = submission.ReceivedAt ?? time.GetNow() };

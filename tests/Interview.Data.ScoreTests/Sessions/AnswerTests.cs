@@ -78,7 +78,7 @@ public abstract class AnswerTests(Database database)
         var results = await Task.WhenAll(Enumerable.Range(0, 64)
             .Select(tab => Task.Run(() => learner.Answers(0, $"0.{tab + 10}"), Learner.Cancel)));
 
-        var saved = Assert.Single(results, result => result is SavedAnswer).Succeeded();
+        var saved = Assert.Single(results, result => result is RecordedAnswer).Succeeded();
         Assert.Equal(63, results.Count(result => result.Refusal == new AnswerRefusal.AnsweredElsewhere(saved.Answer)));
     }
 

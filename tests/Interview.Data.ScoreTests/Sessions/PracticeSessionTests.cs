@@ -168,7 +168,7 @@ public abstract class PracticeSessionTests(Database database)
         Assert.False(Assert.Single(await database.Log.ListForUser(learner.User, Learner.Cancel)).MovesSchedule);
     }
 
-    private static (double Score, bool IsSettled) Mark(Result<SavedAnswer> result) =>
+    private static (double Score, bool IsSettled) Mark(Result<RecordedAnswer> result) =>
         (result.Succeeded().Answer.Score, result.Succeeded().IsSettled);
 
     private async Task<Learner> Practising(string first, int length)

@@ -253,7 +253,7 @@ public abstract class MergeTests(Database database)
         {
             try
             {
-                return await visitor.Answers(index, "1") is SavedAnswer;
+                return await visitor.Answers(index, "1") is RecordedAnswer;
             }
             catch (DbUpdateException)
             {

@@ -47,7 +47,8 @@ public sealed class Learner
 
     public Learner With(Guid session) => new(Database, User, session);
 
-    public Task<Result<SavedAnswer>> Answers(int index, string text, int attempt = 1, Confidence? confidence = null) =>
+    public Task<Result<RecordedAnswer>> Answers(
+        int index, string text, int attempt = 1, Confidence? confidence = null) =>
         Database.Sessions.Answer(new Submission(User, Session, index, attempt, text, confidence), Cancel);
 
     public async Task<Session> GetSession() =>

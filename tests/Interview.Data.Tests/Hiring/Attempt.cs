@@ -16,7 +16,7 @@ internal sealed record Attempt(Database Database, Guid Browser, Guid Candidate, 
         return new Attempt(database, browser, candidate, seat);
     }
 
-    public Task<Result<SavedAnswer>> Answers(int index, string text, int attempt = 1)
+    public Task<Result<RecordedAnswer>> Answers(int index, string text, int attempt = 1)
     {
         var submission = new Submission(Seat.Learner, Seat.Session, index, attempt, text, Confidence: null);
         return Database.Sessions.Answer(submission, Learner.Cancel);

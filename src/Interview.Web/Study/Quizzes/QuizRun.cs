@@ -257,7 +257,7 @@ public sealed partial class QuizRun(
         var isProcessed = true;
         if (Notice is null)
         {
-            isProcessed = await Save() is SavedAnswer or AnswerRefusal;
+            isProcessed = await Save() is RecordedAnswer or AnswerRefusal;
         }
         else if (Item.Answer is not null)
         {
@@ -279,7 +279,7 @@ public sealed partial class QuizRun(
         Notice = Item.Answer is null ? QuizNotice.Cleared : null;
     }
 
-    private async Task<Result<SavedAnswer>> Save()
+    private async Task<Result<RecordedAnswer>> Save()
     {
         Item.Question.Prepare();
         var tryNumber = (Item.Answer?.Try ?? 0) + 1;
@@ -292,7 +292,7 @@ public sealed partial class QuizRun(
         var result = await _retries.Run(() => sessions.Answer(submission));
         switch (result)
         {
-            case SavedAnswer saved:
+            case RecordedAnswer saved:
                 ApplyAnswer(saved);
                 break;
             case AnswerRefusal.AnsweredElsewhere refusal:
@@ -310,7 +310,7 @@ public sealed partial class QuizRun(
         return result;
     }
 
-    private void ApplyAnswer(SavedAnswer saved)
+    private void ApplyAnswer(RecordedAnswer saved)
     {
         if (IsExam)
         {

@@ -138,7 +138,7 @@ internal sealed class Student(IServiceProvider services, Guid user)
             new Submission(user, session.Id, item.Index, attempt, Response(item.Question, isRight), confidence),
             Cancel);
         Assert.True(
-            result is SavedAnswer saved && (!isRight || saved.Answer.Score > 0),
+            result is RecordedAnswer saved && (!isRight || saved.Answer.Score > 0),
             $"{item.Question.Id}: {result.Refusal}");
     }
 }

@@ -120,7 +120,7 @@ internal sealed class RandomSessionPlayer(IServiceProvider services, Guid user, 
     {
         var result = await _sessions.Answer(
             new Submission(user, session.Id, item.Index, attempt, response, Confidence: null), Cancel);
-        Assert.True(result is SavedAnswer, $"{item.Question.Id}: {result.Refusal}");
+        Assert.True(result is RecordedAnswer, $"{item.Question.Id}: {result.Refusal}");
         return item.Question.GradeAnswer(result.Succeeded().Answer.Response).Score;
     }
 
