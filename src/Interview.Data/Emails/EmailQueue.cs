@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Interview.Data.Hiring;
 using Interview.Data.Hiring.Assessing;
 using Interview.Data.Hiring.Messages;
 using Interview.Data.Model;
@@ -181,7 +180,7 @@ public sealed class EmailQueue(
         _ => null,
     };
 
-    private static Task<TeamResult<Invitation>> RecordInvitationState(
+    private static Task<Result<Invitation>> RecordInvitationState(
         InterviewDb db, IQueryable<EmailRow> email, EmailState state, DateTimeOffset now) =>
         InvitationStore.Apply(db, QueryRecipient(db, email), now, invitation => invitation.RecordEmail(state));
 

@@ -34,15 +34,15 @@ internal static class AssessmentSeries
         .OrderByDescending(row => row.Id);
 
     /// <summary>Locks the team, and returns the assessment that a new invitation to this one belongs to.</summary>
-    public static async Task<TeamResult<Guid>> FindInvitationTarget(this TeamContext context, Guid assessment)
+    public static async Task<Result<Guid>> FindInvitationTarget(this TeamContext context, Guid assessment)
     {
         await context.Lock();
         if (await context.QueryCurrentAssessment(assessment).SingleOrDefaultAsync() is not { } current)
         {
-            return TeamOutcome.NotFound;
+            return new Refusal.NotFound();
         }
 
-        return await context.Db.IsSetArchived(current.SetId) ? TeamOutcome.SetArchived : current.Id;
+        return await context.Db.IsSetArchived(current.SetId) ? new TeamRefusal.SetArchived() : current.Id;
     }
 
     public static Task<bool> IsSetArchived(this InterviewDb db, Guid set) =>

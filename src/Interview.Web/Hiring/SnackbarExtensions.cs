@@ -1,4 +1,3 @@
-using Interview.Data.Hiring;
 using Interview.Web.Hiring.Sets.Importing;
 using MudBlazor;
 
@@ -11,11 +10,11 @@ internal static class SnackbarExtensions
     private const int MaxQuoteLength = 40;
 
     /// <summary>Says why a command was refused, if it was.</summary>
-    public static void ShowRefusal(this ISnackbar snackbar, TeamOutcome outcome)
+    public static void ShowRefusal(this ISnackbar snackbar, Refusal? refusal)
     {
-        if (outcome != TeamOutcome.Succeeded)
+        if (refusal is not null)
         {
-            snackbar.Add(TeamRefusals.DescribeForTeam(outcome), Severity.Error);
+            snackbar.Add(refusal.Message, Severity.Error);
         }
     }
 

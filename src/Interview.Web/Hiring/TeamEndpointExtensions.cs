@@ -1,4 +1,3 @@
-using Interview.Data.Hiring;
 using Interview.Web.Shared.Errors;
 using Interview.Web.Shared.Visitors;
 
@@ -11,11 +10,13 @@ internal static class TeamEndpointExtensions
     public static Guid GetMemberId(this HttpContext context) => context.User.GetVisitorId()!.Value;
 
     /// <summary>Redirects to the page that shows the change, or returns 404 with the reason for a refusal.</summary>
-    public static IResult RedirectOrNotFound(this TeamOutcome outcome, string address, string? typedText = null) =>
-        outcome switch
-        {
-            TeamOutcome.Succeeded => TypedResults.LocalRedirect(address),
-            TeamOutcome.NotFound => TypedResults.NotFound(),
-            _ => new RefusalResult(TeamRefusals.DescribeForTeam(outcome), typedText),
-        };
+    public static IResult RedirectOrNotFound(this Result<Done> result, string address) => result switch
+    {
+        Done => TypedResults.LocalRedirect(address),
+        Refusal refusal => refusal.ToNotFound(),
+    };
+
+    /// <summary>Returns 404 with the reason, unless the caller may not know that the target exists.</summary>
+    public static IResult ToNotFound(this Refusal refusal) =>
+        refusal is Refusal.NotFound ? TypedResults.NotFound() : new RefusalResult(refusal.Message);
 }

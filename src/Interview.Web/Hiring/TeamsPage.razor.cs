@@ -55,12 +55,12 @@ public sealed partial class TeamsPage
         var team = getsReservedQuestions
             ? await Teams.CreateWithReservedQuestions(Context.GetMemberId(), Name ?? "")
             : await Teams.Create(Context.GetMemberId(), Name ?? "");
-        if (!team.Succeeded)
+        if (team is not Guid id)
         {
-            _problem = TeamRefusals.DescribeForTeam(team.Outcome);
+            _problem = team.Refusal?.Message;
             return;
         }
 
-        Navigation.NavigateTo($"/teams/{team.Value}");
+        Navigation.NavigateTo($"/teams/{id}");
     }
 }

@@ -65,7 +65,8 @@ internal sealed class HiringRound(
     }
 
     public async Task<string?> CreateApiKey() =>
-        (await GetService<ApiKeys>().Create(_members[0], _team, "Benchmark", ApiScopes.ReadResults, cancel)).Value;
+        (await GetService<ApiKeys>().Create(
+            _members[0], _team, "Benchmark", ApiScopes.ReadResults, cancel)).Succeeded();
 
     public async Task<string> GetSetUrl() =>
         $"{TeamUrl}/sets/{(await GetService<Assessments>().Find(_members[0], _team, _assessment, cancel))!.Set}";
@@ -79,10 +80,10 @@ internal sealed class HiringRound(
         var request = new CorrectionRequest(contentHash, contentHash) { LeavesOut = true };
         var corrections = GetService<Corrections>();
         await corrections.Preview(_members[0], _team, _assessment, request, cancel);
-        var outcome = await corrections.Apply(_members[0], _team, _assessment, request, "It's ambiguous", cancel);
-        if (outcome != TeamOutcome.Succeeded)
+        var result = await corrections.Apply(_members[0], _team, _assessment, request, "It's ambiguous", cancel);
+        if (result is Refusal refusal)
         {
-            throw new NotMeasuredException($"The question was not excluded: {outcome}.");
+            throw new NotMeasuredException($"The question was not excluded: {refusal.Message}");
         }
     }
 
@@ -92,7 +93,7 @@ internal sealed class HiringRound(
         var people = Enumerable.Range(_invited + 1, count)
             .Select(number => new NewCandidate($"Candidate {number}", $"candidate-{number}@example.org"));
         foreach (var link in (await GetService<IdempotentInvitations>().InviteAll(
-            _members[0], _team, _assessment, [.. people], cancel)).Value!)
+            _members[0], _team, _assessment, [.. people], cancel)).Succeeded())
         {
             await TakeAssessment(link.Key);
         }
@@ -103,7 +104,7 @@ internal sealed class HiringRound(
     private async Task CreateTeam()
     {
         _members.Add(await HiringTeam.Register(services, HiringTeam.Owner, cancel));
-        _team = (await GetService<TeamStore>().Create(_members[0], "Team", cancel)).Value;
+        _team = (await GetService<TeamStore>().Create(_members[0], "Team", cancel)).Succeeded();
         foreach (var number in Enumerable.Range(1, 2))
         {
             _members.Add(await HiringTeam.Register(services, $"reviewer-{number}@example.org", cancel));
@@ -116,7 +117,7 @@ internal sealed class HiringRound(
     {
         var browser = await GetService<VisitorAccounts>().Create(cancel);
         var candidate = await GetService<AssessmentSeats>().Start(key, browser, cancel);
-        var (learner, session) = (await GetService<AssessmentSeats>().Find(browser, candidate!.Value, cancel))!;
+        var (learner, session) = (await GetService<AssessmentSeats>().Find(browser, candidate.Succeeded(), cancel))!;
         foreach (var index in Enumerable.Range(0, questions))
         {
             var text = index < Written ? OpenQuestion.Submission("", Text) : $"{_random.Next(2)}";

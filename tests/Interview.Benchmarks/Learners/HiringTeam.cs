@@ -34,14 +34,14 @@ internal static class HiringTeam
             database, QuestionBank.Load(PublishedApps.Content), cancel);
         var owner = await Register(services, Owner, cancel);
         var created = await services.GetRequiredService<TeamStore>().Create(owner, "Team", cancel);
-        var team = created.Succeeded ? created.Value : throw new NotMeasuredException("The team was not created.");
+        var team = created is Guid id ? id : throw new NotMeasuredException("The team was not created.");
         var assessment = await Assess(services, owner, team, [.. Questions.Select(id => new FixedPart(id))], cancel)
             ?? throw new NotMeasuredException("The assessment was not created.");
         var people = Enumerable.Range(1, candidates)
             .Select(number => new NewCandidate($"Candidate {number}", $"candidate-{number}@example.org"))
             .ToArray();
         var links = (await services.GetRequiredService<IdempotentInvitations>().InviteAll(
-            owner, team, assessment, people, cancel)).Value
+            owner, team, assessment, people, cancel)).Succeeded()
             ?? throw new NotMeasuredException("The candidates were not invited.");
         return [.. links.Select(link => $"/assess/{link.Key}")];
     }
@@ -61,7 +61,7 @@ internal static class HiringTeam
         IServiceProvider services, Guid owner, Guid team, SetPart[] parts, CancellationToken cancel)
     {
         var sets = services.GetRequiredService<QuestionSets>();
-        var set = (await sets.Create(owner, team, "Senior", cancel)).Value;
+        var set = (await sets.Create(owner, team, "Senior", cancel)).Succeeded();
         var draft = new SetDefinition([new SetSection("Core", 1, 60, IsShuffled: false, [.. parts])], []);
         await sets.Save(owner, team, set, "Senior", draft, cancel);
         await sets.Publish(owner, team, set, cancel);
@@ -75,6 +75,6 @@ internal static class HiringTeam
             Minutes = 60,
         };
         var created = await services.GetRequiredService<Assessments>().Create(owner, team, set, 1, terms, cancel);
-        return created.Succeeded ? created.Value : null;
+        return created is Guid id ? id : null;
     }
 }

@@ -82,8 +82,8 @@ public abstract class AccountMergeTests(Database database)
         var team = await TestTeam.Create(database);
         var assessment = await Assessment(team);
         var estimates = database.Services.GetRequiredService<Estimates>();
-        Assert.Equal(TeamOutcome.Succeeded, await estimates.Save(team.Owner, team.Id, assessment, 0, 7, Cancel));
-        Assert.Equal(TeamOutcome.Succeeded, await estimates.Save(team.Reviewer, team.Id, assessment, 0, 3, Cancel));
+        (await estimates.Save(team.Owner, team.Id, assessment, 0, 7, Cancel)).Succeeded();
+        (await estimates.Save(team.Reviewer, team.Id, assessment, 0, 3, Cancel)).Succeeded();
 
         Assert.Equal(new Done(), await Merge(team.Reviewer, team.Owner));
 

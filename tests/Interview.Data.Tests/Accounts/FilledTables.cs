@@ -113,7 +113,7 @@ internal sealed class FilledTables(Database database)
 
     private async Task HasTeamWithNews(Guid learner)
     {
-        var team = (await database.TeamStore.Create(learner, "A team", Learner.Cancel)).Value;
+        var team = (await database.TeamStore.Create(learner, "A team", Learner.Cancel)).Succeeded();
         await using var db = database.Context();
         db.Notices.Add(new()
         {

@@ -89,8 +89,8 @@ public abstract class UserTests(Database database)
 
         Assert.Null(await database.TeamStore.FindOffer(invitation!, Cancel));
         Assert.Null(await database.Keys.Find(key, Cancel));
-        Assert.Equal(TeamOutcome.Succeeded, await database.Services.GetRequiredService<OrphanedGrants>()
-            .Keep(team.Curator, team.Id, team.Owner, Cancel));
+        (await database.Services.GetRequiredService<OrphanedGrants>()
+            .Keep(team.Curator, team.Id, team.Owner, Cancel)).Succeeded();
         Assert.NotNull(await database.Keys.Find(key, Cancel));
     }
 
@@ -124,7 +124,7 @@ public abstract class UserTests(Database database)
         var team = await TestTeam.Create(database);
         await database.TeamStore.ChangeRole(team.Owner, team.Id, team.Curator, TeamRole.Owner, Cancel);
         return (team, (await database.Keys.Create(
-            team.Owner, team.Id, "Tracker", ApiScopes.ReadResults, Cancel)).Value!);
+            team.Owner, team.Id, "Tracker", ApiScopes.ReadResults, Cancel)).Succeeded());
     }
 
     private async Task<Guid> Add(string email) => (await Actions.Add(email, by: null, Cancel)).Succeeded();

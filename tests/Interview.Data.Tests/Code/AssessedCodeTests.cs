@@ -7,6 +7,7 @@ using Interview.Data.Hiring.TeamQuestions;
 using Interview.Data.Sessions;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Hiring;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Judge;
 using Interview.Questions;
 using Interview.Questions.Kinds.Code;
@@ -90,7 +91,8 @@ public abstract class AssessedCodeTests(Database database)
         await Submit(attempt, judgment: null);
 
         Assert.True(await Answer(team, attempt) is { IsBeingJudged: true, Score: null });
-        Assert.Equal(TeamOutcome.GradeNotNeeded, await team.Grades(team.Reviewer, attempt.Candidate, new(0, [0])));
+        Assert.IsType<TeamRefusal.GradeNotNeeded>(
+            (await team.Grades(team.Reviewer, attempt.Candidate, new(0, [0]))).Refusal);
         Assert.Equal(0, await CountNotifications(team));
     }
 
@@ -106,7 +108,7 @@ public abstract class AssessedCodeTests(Database database)
         Assert.Empty(await database.Log.ListForUser(attempt.Seat.Learner, Learner.Cancel));
         Assert.Equal(1, waiting.ReviewsMissing);
 
-        Assert.Equal(TeamOutcome.Succeeded, await team.Grades(team.Reviewer, attempt.Candidate, new(0, [0])));
+        (await team.Grades(team.Reviewer, attempt.Candidate, new(0, [0]))).Succeeded();
 
         Assert.Equal(1, (await Answer(team, attempt)).Score);
         Assert.Equal((1, 1), await Counted(team, assessment));
@@ -117,9 +119,7 @@ public abstract class AssessedCodeTests(Database database)
     {
         var (team, assessment, attempt) = await Unknown();
 
-        Assert.Equal(
-            TeamOutcome.Succeeded,
-            await database.CandidateData.Delete(team.Curator, team.Id, attempt.Candidate, Learner.Cancel));
+        (await database.CandidateData.Delete(team.Curator, team.Id, attempt.Candidate, Learner.Cancel)).Succeeded();
 
         Assert.Equal((0, 0), await Counted(team, assessment));
     }
@@ -131,14 +131,13 @@ public abstract class AssessedCodeTests(Database database)
         var wrong = Read(CodeSamples.Exercise.Replace("verdict: broken", "verdict: stuck", StringComparison.Ordinal));
         var set = new ImportedSet(new SetDraft("Senior", SetDefinition.Empty));
 
-        Assert.Equal(
-            TeamOutcome.NotFound, await database.TeamQuestions.Save(team.Viewer, team.Id, wrong, Learner.Cancel));
-        Assert.Equal(
-            TeamOutcome.InvalidExercise,
-            await database.TeamQuestions.Save(team.Curator, team.Id, wrong, Learner.Cancel));
-        Assert.Equal(TeamOutcome.InvalidExercise, (await database.Services.GetRequiredService<TeamQuestionImports>()
+        Assert.IsType<Refusal.NotFound>(
+            (await database.TeamQuestions.Save(team.Viewer, team.Id, wrong, Learner.Cancel)).Refusal);
+        Assert.IsType<TeamRefusal.InvalidExercise>(
+            (await database.TeamQuestions.Save(team.Curator, team.Id, wrong, Learner.Cancel)).Refusal);
+        Assert.IsType<TeamRefusal.InvalidExercise>((await database.Services.GetRequiredService<TeamQuestionImports>()
             .Save(team.Curator, team.Id, "set.zip", [new TeamQuestionEdit(
-                wrong, Basis: null)], set, Learner.Cancel)).Outcome);
+                wrong, Basis: null)], set, Learner.Cancel)).Refusal);
     }
 
     [Theory]
@@ -161,8 +160,7 @@ public abstract class AssessedCodeTests(Database database)
     private async Task<(TestTeam Team, Guid Assessment, Attempt Attempt)> Start()
     {
         var (team, exercise) = (await TestTeam.Create(database), Read(CodeSamples.Exercise));
-        Assert.Equal(
-            TeamOutcome.Succeeded, await database.TeamQuestions.Save(team.Curator, team.Id, exercise, Learner.Cancel));
+        (await database.TeamQuestions.Save(team.Curator, team.Id, exercise, Learner.Cancel)).Succeeded();
         foreach (var (by, step) in new[] { (team.Curator, ReviewStep.SentToReview), (team.Reviewer,
             ReviewStep.Published) })
         {

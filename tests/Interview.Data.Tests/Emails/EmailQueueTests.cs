@@ -6,6 +6,7 @@ using Interview.Data.Hiring.Assessing;
 using Interview.Data.Hiring.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Hiring;
+using Interview.Data.Tests.Shortcuts;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -151,7 +152,7 @@ public abstract class EmailQueueTests(Database database)
             WantsEmails = true,
             CanEmail = true,
         },
-        Cancel)).Value;
+        Cancel)).Succeeded();
 
     private async Task<List<string>> Stored()
     {

@@ -1,5 +1,6 @@
 using Interview.Data.Hiring;
 using Interview.Data.Hiring.Reports;
+using Interview.Data.Tests.Shortcuts;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Tests.Formats;
@@ -29,7 +30,7 @@ public sealed class RewordedKeyTests
         review = review with { Choices = [text.Choice with { ConfirmedBasis = confirms ? text.Basis : null }] };
         var outcome = await database.Corrections.Apply(user, team, test, review, "Reviewed", Cancel);
 
-        Assert.Equal(TeamOutcome.Succeeded, outcome);
+        outcome.Succeeded();
         Assert.Equal((reviewedScore, 0), (await FindScore(), (await FindReport()).Misscored));
 
         async Task<ItemReport> FindReport() =>

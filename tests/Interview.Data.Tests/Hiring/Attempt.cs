@@ -11,7 +11,7 @@ internal sealed record Attempt(Database Database, Guid Browser, Guid Candidate, 
     public static async Task<Attempt> Start(Database database, string key)
     {
         var browser = await database.Visitors.Create(Learner.Cancel);
-        var candidate = (await database.Seats.Start(key, browser, Learner.Cancel))!.Value;
+        var candidate = (await database.Seats.Start(key, browser, Learner.Cancel)).Succeeded();
         var seat = (await database.Seats.Find(browser, candidate, Learner.Cancel))!;
         return new Attempt(database, browser, candidate, seat);
     }

@@ -3,6 +3,7 @@ using Interview.Data.Hiring;
 using Interview.Data.Hiring.Members;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Formats;
+using Interview.Data.Tests.Shortcuts;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Hiring;
@@ -227,8 +228,8 @@ public abstract class LeakTests(Database database)
     {
         var things = await TeamThings.Create(await TestTeam.Create(database));
         var team = things.Team;
-        Assert.Equal(TeamOutcome.Succeeded, await database.Services.GetRequiredService<ViewerAccess>()
-            .SetAssessments(team.Owner, team.Id, team.Viewer, [], Learner.Cancel));
+        (await database.Services.GetRequiredService<ViewerAccess>()
+            .SetAssessments(team.Owner, team.Id, team.Viewer, [], Learner.Cancel)).Succeeded();
 
         foreach (var method in Methods.Where(
             method => things.AreNamedBy(method) && Name(method) != "TeamStore.Remove"))
@@ -288,8 +289,7 @@ public abstract class LeakTests(Database database)
         }
     }
 
-    private static bool IsSuccess(object? result) =>
-        result is TeamOutcome outcome ? outcome == TeamOutcome.Succeeded : result is not null;
+    private static bool IsSuccess(object? result) => result is not (null or Refusal);
 
     private static string Name(MethodInfo method) => $"{method.DeclaringType!.Name}.{method.Name}";
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Reflection;
+using System.Runtime.CompilerServices;
 using Interview.Data.Crash;
 using Interview.Data.Emails;
 using Interview.Data.Hiring;
@@ -16,6 +17,7 @@ using Interview.Data.Hiring.Sets;
 using Interview.Data.Hiring.Sets.Updating;
 using Interview.Data.Hiring.TeamQuestions;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Questions;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -53,7 +55,7 @@ internal sealed class TeamThings
         await database.Keys.Create(team.Owner, team.Id, "Some name", ApiScopes.ReadSets, Learner.Cancel);
         var keys = (await database.Keys.ListForTeam(team.Owner, team.Id, Learner.Cancel))!;
         var webhook = (await database.Webhooks.Add(
-            team.Owner, team.Id, "https://hooks.example.org/", Learner.Cancel)).Value;
+            team.Owner, team.Id, "https://hooks.example.org/", Learner.Cancel)).Succeeded();
         var attempt = await Attempt.Start(database, (await team.Invites(assessment)).Key);
         await attempt.Answers(0, "1");
         await attempt.Submits();
@@ -112,8 +114,14 @@ internal sealed class TeamThings
         var task = (Task)method.Invoke(service, [.. values])!;
         await task;
         var result = task.GetType().GetProperty(nameof(Task<object>.Result))!.GetValue(task);
-        var outcome = result as TeamOutcome? ?? result?.GetType().GetProperty("Outcome")?.GetValue(result);
-        return outcome is TeamOutcome.NotFound ? null : outcome ?? result;
+        if (result is IUnion union)
+        {
+            // The default value of a result is no refusal, so a caller could take it for a success.
+            Assert.True(union.Value is not null, $"{method.Name} returned neither a value nor a refusal.");
+            result = union.Value;
+        }
+
+        return result is Refusal.NotFound ? null : result;
     }
 
     /// <summary>Re-scores a question, and gives it its first text back.</summary>
@@ -162,7 +170,7 @@ internal sealed class TeamThings
     {
         var services = team.Database.Services;
         var set = ids["set"];
-        ids["unused"] = (await team.Database.Sets.Create(team.Curator, team.Id, "Unused", Learner.Cancel)).Value;
+        ids["unused"] = (await team.Database.Sets.Create(team.Curator, team.Id, "Unused", Learner.Cancel)).Succeeded();
         var review = await team.Database.SetReviews.Find(team.Viewer, team.Id, set, Learner.Cancel);
         var pending = await services.GetRequiredService<SetUpdates>()
             .FindPending(team.Curator, team.Id, set, Learner.Cancel);
@@ -171,7 +179,7 @@ internal sealed class TeamThings
         return new TeamThings(team, ids, invited, item, asked, review!.ContentHash)
         {
             Basis = pending.Basis,
-            Discarded = discarded.Value,
+            Discarded = discarded.Succeeded(),
         };
     }
 

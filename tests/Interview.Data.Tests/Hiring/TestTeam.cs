@@ -77,7 +77,7 @@ internal sealed class TestTeam
     private static async Task<TestTeam> Create(Database database, Dictionary<TeamRole, Guid> members)
     {
         var owner = members[TeamRole.Owner];
-        var id = (await database.TeamStore.Create(owner, "Payments", Learner.Cancel)).Value;
+        var id = (await database.TeamStore.Create(owner, "Payments", Learner.Cancel)).Succeeded();
         foreach (var (role, member) in members.Where(member => member.Key != TeamRole.Owner))
         {
             var key = await database.TeamStore.Invite(owner, id, role, Learner.Cancel);
@@ -117,8 +117,8 @@ internal sealed class TestTeam
     {
         await Database.TeamQuestions.ApplyStep(
             Curator, Id, question.Id, question.ContentHash, ReviewStep.SentToReview, "", Learner.Cancel);
-        Assert.Equal(TeamOutcome.Succeeded, await Database.TeamQuestions.ApplyStep(
-            Reviewer, Id, question.Id, question.ContentHash, ReviewStep.Published, "", Learner.Cancel));
+        (await Database.TeamQuestions.ApplyStep(
+            Reviewer, Id, question.Id, question.ContentHash, ReviewStep.Published, "", Learner.Cancel)).Succeeded();
 
         // IDs are time-ordered.
         Database.Clock.Advance(TimeSpan.FromMilliseconds(1));
@@ -127,7 +127,7 @@ internal sealed class TestTeam
     /// <summary>Publishes a set that asks some questions, for a point each.</summary>
     public async Task<Guid> Publishes(params SetPart[] parts)
     {
-        var set = (await Database.Sets.Create(Curator, Id, "Senior", Learner.Cancel)).Value;
+        var set = (await Database.Sets.Create(Curator, Id, "Senior", Learner.Cancel)).Succeeded();
         var draft = new SetDefinition([new SetSection("Core", 1, 30, IsShuffled: false, [.. parts])], []);
         await Database.Sets.Save(Curator, Id, set, "Senior", draft, Learner.Cancel);
         var check = await Database.Sets.Publish(Curator, Id, set, Learner.Cancel);
@@ -140,17 +140,17 @@ internal sealed class TestTeam
     {
         var created = await Database.Assessments.Create(Curator, Id, set, 1, terms ?? Terms(Database), Learner.Cancel);
         await Database.Services.GetRequiredService<ITransactionRunner>().Run(
-            db => db.Assessments.Where(row => row.Id == created.Value)
+            db => db.Assessments.Where(row => row.Id == created.Succeeded())
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.HasOneReviewer, false)),
             Learner.Cancel);
-        return created.Value;
+        return created.Succeeded();
     }
 
     /// <summary>A set that asks some questions, for a point each.</summary>
     public static SetDraft Draft(params SetPart[] parts) =>
         new("Senior", new SetDefinition([new SetSection("Core", 1, 30, IsShuffled: false, [.. parts])], []));
 
-    public async Task<TeamOutcome> Grades(Guid member, Guid candidate, RubricGrade grade)
+    public async Task<Result<Done>> Grades(Guid member, Guid candidate, RubricGrade grade)
     {
         await using var db = Database.Context();
         var row = await db.Candidates.SingleAsync(other => other.Id == candidate, Learner.Cancel);
@@ -172,7 +172,8 @@ internal sealed class TestTeam
     public async Task<CandidateLink> Invites(Guid assessment, int extraMinutes = 0)
     {
         var person = new NewCandidate("Some Name", "name@example.org", extraMinutes);
-        return (await Database.Repeatable.InviteAll(Curator, Id, assessment, [person], Learner.Cancel)).Value!.Single();
+        return (await Database.Repeatable.InviteAll(
+            Curator, Id, assessment, [person], Learner.Cancel)).Succeeded().Single();
     }
 
     /// <summary>Returns the candidates table as a member sees it.</summary>
@@ -181,10 +182,16 @@ internal sealed class TestTeam
             .ListPage(user, Id, query ?? new(), Learner.Cancel))!;
 
     /// <summary>Counts emails against the team's limit. Returns false if they exceed it.</summary>
-    public Task<bool> Emails(int count, IServiceProvider? server = null) =>
-        (server ?? Database.Services).GetRequiredService<TeamAuthorizer>()
-            .Write(
-                Curator, Id, TeamRight.Curate, work => InvitationEmails.TryReserveQuota(work, count), Learner.Cancel);
+    public async Task<bool> Emails(int count, IServiceProvider? server = null)
+    {
+        var result = await (server ?? Database.Services).GetRequiredService<TeamAuthorizer>().Write<bool>(
+            Curator,
+            Id,
+            TeamRight.Curate,
+            async context => await InvitationEmails.TryReserveQuota(context, count),
+            Learner.Cancel);
+        return result.Succeeded();
+    }
 
     /// <summary>Returns terms for a 30-minute assessment that's open for a week.</summary>
     public static AssessmentTerms Terms(Database database) => new()

@@ -147,7 +147,7 @@ public abstract class SafetyTests(Database database)
 
         var invited = new NewCandidate("Some Name", byAddress ? address.ToUpperInvariant() : "other@example.org");
         var link = (await database.Repeatable.InviteAll(
-            team.Curator, team.Id, assessment, [invited], Cancel)).Value!.Single();
+            team.Curator, team.Id, assessment, [invited], Cancel)).Succeeded().Single();
         await (byAddress ? Task.CompletedTask : database.Seats.Start(link.Key, applicant, Cancel));
         await club.Tick();
 

@@ -1,4 +1,3 @@
-using Interview.Data.Hiring;
 using Interview.Data.Hiring.Api;
 using Interview.Data.Hiring.Assessing;
 using Interview.Data.Hiring.Grading;
@@ -15,7 +14,7 @@ internal static class TeamShortcuts
     private static readonly InvitationChangeOptions Unconfirmed = new(CanEmail: true, MayShortenDeadlines: false);
 
     /// <summary>Opens a set, and replaces its draft.</summary>
-    public static async Task<TeamOutcome> Save(
+    public static async Task<Result<SetSaveResult>> Save(
         this QuestionSets sets,
         Guid user,
         Guid team,
@@ -26,11 +25,11 @@ internal static class TeamShortcuts
     {
         var stored = await sets.Find(user, team, set, cancel);
         var basis = stored is null ? Empty : new SetDraft(stored.Title, stored.Draft);
-        return (await sets.Merge(user, team, set, basis, new SetDraft(title, draft), cancel)).Outcome;
+        return await sets.Merge(user, team, set, basis, new SetDraft(title, draft), cancel);
     }
 
     /// <summary>Creates a test from a published version.</summary>
-    public static Task<TeamResult<Guid>> Create(
+    public static Task<Result<Guid>> Create(
         this Assessments assessments,
         Guid user,
         Guid team,
@@ -41,12 +40,12 @@ internal static class TeamShortcuts
         assessments.PublishAndCreate(user, team, new(Empty, terms) { SetId = set, Version = version }, cancel);
 
     /// <summary>Changes a test's terms on a site with a mail server, unless that shortens a deadline.</summary>
-    public static async Task<TeamOutcome> UpdateTerms(
+    public static Task<Result<List<SavedInvitationChange>>> UpdateTerms(
         this Assessments tests, Guid user, Guid team, Guid test, AssessmentTerms terms, CancellationToken cancel) =>
-        (await tests.UpdateTerms(user, team, test, terms, Unconfirmed, cancel)).Outcome;
+        tests.UpdateTerms(user, team, test, terms, Unconfirmed, cancel);
 
     /// <summary>Changes an invitation on a site with a mail server, unless that shortens its deadline.</summary>
-    public static async Task<TeamOutcome> UpdateInvitation(
+    public static Task<Result<List<SavedInvitationChange>>> UpdateInvitation(
         this Candidates candidates,
         Guid user,
         Guid team,
@@ -54,10 +53,10 @@ internal static class TeamShortcuts
         int? extraMinutes,
         DateTimeOffset? deadline,
         CancellationToken cancel) =>
-        (await candidates.UpdateInvitation(user, team, candidate, extraMinutes, deadline, Unconfirmed, cancel)).Outcome;
+        candidates.UpdateInvitation(user, team, candidate, extraMinutes, deadline, Unconfirmed, cancel);
 
     /// <summary>Invites people without an email, even if they're already invited.</summary>
-    public static async Task<TeamResult<IReadOnlyList<CandidateLink>>> InviteAll(
+    public static async Task<Result<IReadOnlyList<CandidateLink>>> InviteAll(
         this IdempotentInvitations invitations,
         Guid user,
         Guid team,
@@ -66,11 +65,11 @@ internal static class TeamShortcuts
         CancellationToken cancel)
     {
         var result = await invitations.Invite(user, team, assessment, new(people) { InvitesAgain = true }, cancel);
-        return new(result.Outcome, result.Value?.Links);
+        return result.Map(answer => answer.Links!);
     }
 
     /// <summary>Grades the first answer that waits for the member.</summary>
-    public static async Task<TeamOutcome> GradeNext(
+    public static async Task<Result<Done>> GradeNext(
         this BlindGrading grading, Guid user, Guid team, Guid assessment, RubricGrade grade, CancellationToken cancel)
     {
         var questions = await grading.ListByQuestion(user, team, assessment, cancel);
@@ -78,7 +77,7 @@ internal static class TeamShortcuts
         return await grading.SaveGrade(user, team, assessment, next.Attempt, grade, cancel);
     }
 
-    public static Task<TeamResult<Guid>> Start(
+    public static Task<Result<Guid>> Start(
         this AssessmentSeats seats, string key, Guid browser, CancellationToken cancel) =>
         seats.Start(key, browser, extraMinutes: 0, cancel);
 }

@@ -1,9 +1,9 @@
-using Interview.Data.Hiring;
 using Interview.Data.Hiring.PassingScores;
 using Interview.Data.Operating;
 using Interview.Data.Tests.Accounts;
 using Interview.Data.Tests.Hiring;
 using Interview.Data.Tests.Mocks;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Mocks.Sessions;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;
@@ -151,7 +151,7 @@ public abstract partial class RestoreTests
         await Get<Estimates>().Save(team.Owner, team.Id, assessment, slot: 0, estimate: 7, Cancel);
         await Get<Announcements>().Set(new("We upgrade today.", database.Clock.Now.AddDays(1)), Cancel);
         var backup = await BackUp();
-        Assert.Equal(TeamOutcome.Succeeded, await Get<Estimates>().Withdraw(team.Owner, team.Id, assessment, Cancel));
+        (await Get<Estimates>().Withdraw(team.Owner, team.Id, assessment, Cancel)).Succeeded();
         await Get<Announcements>().Remove(Cancel);
         database.Clock.Advance(TimeSpan.FromDays(1000));
         await database.CandidateData.DeleteDue(Cancel);

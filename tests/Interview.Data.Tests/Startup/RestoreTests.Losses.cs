@@ -5,6 +5,7 @@ using Interview.Data.Hiring.Members;
 using Interview.Data.Hiring.Reports;
 using Interview.Data.Hiring.Sets;
 using Interview.Data.Tests.Hiring;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
@@ -35,7 +36,7 @@ public abstract partial class RestoreTests
 
         var key = await database.Candidates.Renew(team.Owner, team.Id, started.Candidate, Cancel);
         await Restore(backup);
-        Assert.Equal(AttemptState.Ready, (await Links.Open(key.Value!, browser: null, Cancel))!.State);
+        Assert.Equal(AttemptState.Ready, (await Links.Open(key.Succeeded(), browser: null, Cancel))!.State);
 
         await database.CandidateData.Delete(team.Owner, team.Id, started.Candidate, Cancel);
         Assert.True(await ReadLog(team, TeamAction.LostAttempt) is [{ Name: null, Number: 1, Detail: "" }]);

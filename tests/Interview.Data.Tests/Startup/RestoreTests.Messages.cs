@@ -17,6 +17,7 @@ using Interview.Data.Preferences;
 using Interview.Data.Tests.Hiring;
 using Interview.Data.Tests.Hiring.Messages;
 using Interview.Data.Tests.Partners;
+using Interview.Data.Tests.Shortcuts;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -371,7 +372,7 @@ public abstract partial class RestoreTests
             TestTeam.Draft(new FixedPart(database.Bank.Put(SelfGraded.Ask("first/a")).Id)),
             TestTeam.Terms(database) with { Reminds = true, KeepUntil = database.Clock.Now.AddDays(19) });
         var answer = await database.Repeatable.InviteFirst(team.Curator, team.Id, first, RequestEmails(names), Cancel);
-        return (team, answer.Value!.Assessment, answer.Value.Links!);
+        return (team, answer.Succeeded().Assessment, answer.Succeeded().Links!);
     }
 
     /// <summary>
@@ -399,7 +400,7 @@ public abstract partial class RestoreTests
     {
         var renewed = await database.Services.GetRequiredService<InvitationCopies>().Renew(
             team.Curator, team.Id, link.Candidate, Cancel);
-        Assert.Equal(EmailState.Waiting, renewed.Value!.Email);
+        Assert.Equal(EmailState.Waiting, renewed.Succeeded().Email);
     }
 
     private async Task SetPassingScore(double points)
@@ -409,14 +410,14 @@ public abstract partial class RestoreTests
         var assessment = await db.Assessments.SingleAsync(Cancel);
         var outcome = await database.Services.GetRequiredService<TypedPassingScores>()
             .Save(owner.UserId, owner.TeamId, assessment.Id, points, Cancel);
-        Assert.Equal(TeamOutcome.Succeeded, outcome);
+        outcome.Succeeded();
     }
 
     private async Task Decide(TestTeam team, CandidateLink link, Decision decision)
     {
         var outcome = await database.Services.GetRequiredService<CandidateDecisions>()
             .Decide(team.Curator, team.Id, link.Candidate, decision, "For the team only", Cancel);
-        Assert.Equal(TeamOutcome.Succeeded, outcome);
+        outcome.Succeeded();
     }
 
     private async Task Tell(TestTeam team, CandidateLink link, Decision decision)
@@ -425,7 +426,7 @@ public abstract partial class RestoreTests
         {
             CanEmail = true,
         };
-        Assert.Equal(1, (await Messages.Send(team.Curator, team.Id, letter, Cancel)).Value);
+        Assert.Equal(1, (await Messages.Send(team.Curator, team.Id, letter, Cancel)).Succeeded());
     }
 
     private async Task DecideAndTell(TestTeam team, CandidateLink link, Decision decision)

@@ -9,6 +9,7 @@ using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Formats;
 using Interview.Data.Tests.Hiring;
 using Interview.Data.Tests.Mocks;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Mocks.Sessions;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.EntityFrameworkCore;
@@ -159,7 +160,7 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
     public async Task A_team_is_kept_with_a_warning_if_its_new_owner_is_not_in_the_backup()
     {
         var founder = await TestTeam.Account(database);
-        var team = (await database.TeamStore.Create(founder, "Payments", Cancel)).Value;
+        var team = (await database.TeamStore.Create(founder, "Payments", Cancel)).Succeeded();
         var backup = await BackUp();
         var invitation = await database.TeamStore.Invite(founder, team, TeamRole.Owner, Cancel);
         await database.TeamStore.Join(await TestTeam.Account(database), invitation!, Cancel);
@@ -215,7 +216,7 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
         var owner = team.Owner;
         var teams = database.TeamStore;
         var candidates = await db.Candidates.OrderBy(row => row.Number).ToListAsync(Cancel);
-        TeamOutcome[] outcomes =
+        Result<Done>[] outcomes =
         [
             await database.Keys.Withdraw(owner, team.Id, (await db.ApiKeys.SingleAsync(Cancel)).Id, Cancel),
             await database.Webhooks.Remove(owner, team.Id, (await db.Webhooks.SingleAsync(Cancel)).Id, Cancel),
@@ -229,7 +230,7 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
             await teams.ChangeRole(owner, team.Id, team.Curator, TeamRole.Owner, Cancel),
             await teams.Remove(team.Curator, team.Id, owner, Cancel),
         ];
-        Assert.All(outcomes, outcome => Assert.Equal(TeamOutcome.Succeeded, outcome));
+        Assert.All(outcomes, outcome => outcome.Succeeded());
     }
 
     private async Task<string> DescribeAccess()

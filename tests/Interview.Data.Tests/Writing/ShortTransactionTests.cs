@@ -1,4 +1,3 @@
-using Interview.Data.Hiring;
 using Interview.Data.Hiring.Records;
 using Interview.Data.Hiring.Reports;
 using Interview.Data.Hiring.Sets;
@@ -8,6 +7,7 @@ using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Hiring;
 using Interview.Data.Tests.Hiring.PassingScores;
 using Interview.Data.Tests.Partners;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Mocks.Sessions;
 
 namespace Interview.Data.Tests.Writing;
@@ -56,14 +56,11 @@ public abstract class ShortTransactionTests(Database database)
         var request =
             new CorrectionRequest(question.ContentHash, question.ContentHash) { Key = new HashSet<int> { 1 } };
         await using var node = await InterceptedNode.Start(database);
-        node.BeforeTransaction.Enqueue(async () => Assert.Equal(
-            TeamOutcome.Succeeded,
-            await round.Service<CandidateDecisions>().Decide(
-                team.Curator, team.Id, attempt.Candidate, Decision.Advance, "Correct", Cancel)));
+        node.BeforeTransaction.Enqueue(async () => (await round.Service<CandidateDecisions>().Decide(
+            team.Curator, team.Id, attempt.Candidate, Decision.Advance, "Correct", Cancel)).Succeeded());
 
-        Assert.Equal(
-            TeamOutcome.Succeeded,
-            await node.Get<Corrections>().Apply(team.Curator, team.Id, round.Id, request, "Wrong key", Cancel));
+        (await node.Get<Corrections>().Apply(
+            team.Curator, team.Id, round.Id, request, "Wrong key", Cancel)).Succeeded();
 
         Assert.Equal(0, node.QuestionsParsedInTransactions);
         Assert.True((await round.Overview()).Ranking is [{ Points: 0, Decision: Decision.Open }]);

@@ -1,6 +1,5 @@
 using Interview.Data;
 using Interview.Data.Accounts;
-using Interview.Data.Hiring;
 using Interview.Data.Hiring.Assessing;
 using Interview.Data.Hiring.Sets;
 using Interview.Data.Hiring.TeamQuestions;
@@ -56,7 +55,7 @@ internal static class TeamSetup
                 id, QuestionFormParser.Normalize($"{prompt}\n- [ ] A mutex\n- [x] A lease"));
             var question = questions.Parse(id, text).Question!;
             var outcome = await services.GetRequiredService<TeamQuestionStore>().Save(owner, teamId, question, Cancel);
-            Assert.Equal(TeamOutcome.Succeeded, outcome);
+            outcome.Succeeded();
             own.Add(new FixedPart(id));
         }
 

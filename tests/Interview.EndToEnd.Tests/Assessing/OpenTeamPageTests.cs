@@ -141,8 +141,8 @@ public sealed class OpenTeamPageTests(Chromium chromium, PostgreSqlAppProcess ap
         var actions = _otherNode.GetRequiredService<UserActions>();
         var owner = (await actions.Add($"new-{_team.Email}", null, Cancel)).Succeeded();
         await teams.Join(owner, (await teams.Invite(member, teamId, TeamRole.Owner, Cancel))!, Cancel);
-        Assert.Equal(TeamOutcome.Succeeded, newRole is { } role
+        (newRole is { } role
             ? await teams.ChangeRole(owner, teamId, member, role, Cancel)
-            : await teams.Remove(owner, teamId, member, Cancel));
+            : await teams.Remove(owner, teamId, member, Cancel)).Succeeded();
     }
 }

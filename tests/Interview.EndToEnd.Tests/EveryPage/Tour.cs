@@ -107,7 +107,7 @@ internal sealed partial class Tour(IServiceProvider services)
     /// <summary>Invites a candidate to an open-ended and a numeric question, and returns their link.</summary>
     public async Task<CandidateLink> Invite() => (await GetService<IdempotentInvitations>().InviteAll(
         _owner, _team, _assessment, [new NewCandidate("Some Name", $"{Guid.NewGuid():n}@example.org")], Cancel))
-        .Value![0];
+        .Succeeded()[0];
 
     /// <summary>Returns the report for a candidate who has finished.</summary>
     public async Task<CandidateReport> Report(Guid candidate) =>
@@ -205,7 +205,7 @@ internal sealed partial class Tour(IServiceProvider services)
     private async Task CreateTeam()
     {
         var teams = GetService<TeamStore>();
-        _team = (await teams.Create(_owner, "Payments", Cancel)).Value;
+        _team = (await teams.Create(_owner, "Payments", Cancel)).Succeeded();
         foreach (var role in Enum.GetValues<TeamRole>().Where(role => role != TeamRole.Owner))
         {
             var key = await teams.Invite(_owner, _team, role, Cancel);
@@ -216,7 +216,7 @@ internal sealed partial class Tour(IServiceProvider services)
         }
 
         var item = Written();
-        Assert.Equal(TeamOutcome.Succeeded, await GetService<TeamQuestionStore>().Save(_owner, _team, item, Cancel));
+        (await GetService<TeamQuestionStore>().Save(_owner, _team, item, Cancel)).Succeeded();
         _samples["/teams/{}"] = [$"/teams/{_team}"];
         _samples["/teams/{}/items/{}"] = [$"/teams/{_team}/items/{item.Id.Split('/')[1]}"];
         _samples["/teams/join/{}"] = [$"/teams/join/{await teams.Invite(_owner, _team, TeamRole.Viewer, Cancel)}"];
@@ -225,18 +225,16 @@ internal sealed partial class Tour(IServiceProvider services)
     private async Task Assess()
     {
         var sets = GetService<QuestionSets>();
-        var set = (await sets.Create(_owner, _team, "Senior", Cancel)).Value;
+        var set = (await sets.Create(_owner, _team, "Senior", Cancel)).Succeeded();
         var section = new SetSection(
             "Core", 1, 60, IsShuffled: false, [new FixedPart(Open.Id), new FixedPart(Number.Id)]);
         await sets.Save(_owner, _team, set, "Senior", new SetDefinition([section], []), Cancel);
         Assert.Empty((await sets.Publish(_owner, _team, set, Cancel))!.Faults);
         _assessment = (await GetService<Assessments>().Create(
-            _owner, _team, set, 1, TeamSetup.Terms, Cancel)).Value;
+            _owner, _team, set, 1, TeamSetup.Terms, Cancel)).Succeeded();
         var marked = await Answer();
         var grade = new RubricGrade(0, [0]) { Comment = "Clear" };
-        Assert.Equal(
-            TeamOutcome.Succeeded,
-            await GetService<BlindGrading>().GradeNext(_owner, _team, _assessment, grade, Cancel));
+        (await GetService<BlindGrading>().GradeNext(_owner, _team, _assessment, grade, Cancel)).Succeeded();
         var unmarked = await Answer();
         var start = $"/teams/{_team}/assessments/{_assessment}";
         _samples["/teams/{}/sets/{}"] = [$"/teams/{_team}/sets/{set}"];
@@ -250,7 +248,7 @@ internal sealed partial class Tour(IServiceProvider services)
         _samples["/teams/{}/assessments/new"] = [$"/teams/{_team}/assessments/new?set={set}&version=1"];
         _samples["/assess/{}"] = [$"/assess/{(await Invite()).Key}"];
         var shared = await GetService<ReportLinks>().Share(_owner, _team, _assessment, 7, Cancel);
-        _samples["/reports/{}"] = [$"/reports/{shared.Value}"];
+        _samples["/reports/{}"] = [$"/reports/{shared.Succeeded()}"];
         await HoldInterviews(set, marked);
     }
 
@@ -260,12 +258,12 @@ internal sealed partial class Tour(IServiceProvider services)
         var open = await interviews.Start(_owner, _team, set, new([_owner]) { Name = "Third Name" }, Cancel);
         var done = await interviews.Start(_owner, _team, set, new([_owner]) { Candidate = tested }, Cancel);
         var scorecard = new Scorecard([new([0], "A note"), new(null)], Recommendation.Yes, "Clear");
-        await GetService<Scorecards>().Submit(_owner, _team, done.Value, scorecard, Cancel);
-        await GetService<CandidateScreens>().Show(_owner, _team, open.Value, new(1, ShowsWidget: true), Cancel);
-        await GetService<CandidateScreens>().ShowBoard(_owner, _team, open.Value, isShown: true, Cancel);
-        var key = (await GetService<Scorecards>().List(_owner, _team, new(open.Value), Cancel))![0].Key;
+        await GetService<Scorecards>().Submit(_owner, _team, done.Succeeded(), scorecard, Cancel);
+        await GetService<CandidateScreens>().Show(_owner, _team, open.Succeeded(), new(1, ShowsWidget: true), Cancel);
+        await GetService<CandidateScreens>().ShowBoard(_owner, _team, open.Succeeded(), isShown: true, Cancel);
+        var key = (await GetService<Scorecards>().List(_owner, _team, new(open.Succeeded()), Cancel))![0].Key;
         _samples["/teams/{}/interviews/{}"] =
-            [$"/teams/{_team}/interviews/{open.Value}", $"/teams/{_team}/interviews/{done.Value}"];
+            [$"/teams/{_team}/interviews/{open.Succeeded()}", $"/teams/{_team}/interviews/{done.Succeeded()}"];
         _samples["/teams/{}/sets/{}/interviews"] = [$"/teams/{_team}/sets/{set}/interviews"];
         _samples["/teams/{}/candidates"] = [$"/teams/{_team}/candidates"];
         _samples["/teams/{}/sets/{}/kit"] = [$"/teams/{_team}/sets/{set}/kit"];
@@ -276,7 +274,7 @@ internal sealed partial class Tour(IServiceProvider services)
     {
         var seats = GetService<AssessmentSeats>();
         var browser = await GetService<VisitorAccounts>().Create(Cancel);
-        var candidate = (await seats.Start((await Invite()).Key, browser, Cancel))!.Value;
+        var candidate = (await seats.Start((await Invite()).Key, browser, Cancel)).Succeeded();
         var seat = (await seats.Find(browser, candidate, Cancel))!;
         var answer = OpenQuestion.Submission("", "I'd use an outbox.");
         await GetService<QuizSessions>().Answer(new Submission(seat.Learner, seat.Session, 0, 1, answer, null), Cancel);

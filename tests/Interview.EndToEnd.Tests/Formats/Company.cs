@@ -80,7 +80,7 @@ internal sealed class Company(IServiceProvider services)
         await GetService<SavedItemStore>().Bookmark(owner, "guide/replication/lag", isBookmarked: false, Cancel);
 
         var teams = GetService<TeamStore>();
-        var team = (await teams.Create(owner, "Payments", Cancel)).Value;
+        var team = (await teams.Create(owner, "Payments", Cancel)).Succeeded();
         Assert.NotNull(await teams.Join(
             colleague, (await teams.Invite(owner, team, TeamRole.Curator, Cancel))!, Cancel));
         Assert.NotNull(await teams.Invite(owner, team, TeamRole.Viewer, Cancel));
@@ -91,22 +91,17 @@ internal sealed class Company(IServiceProvider services)
         var candidate = await Answer(owner, team, assessment);
 
         await GradeWrittenAnswer(owner, team);
-        Assert.Equal(
-            TeamOutcome.Succeeded,
-            await GetService<GradingTeams>().SetGrader(owner, team, assessment, colleague, isWanted: true, Cancel));
-        Assert.Equal(
-            TeamOutcome.Succeeded,
-            await GetService<Estimates>().Save(owner, team, assessment, slot: 0, estimate: 7, Cancel));
-        Assert.Equal(
-            TeamOutcome.Succeeded,
-            await GetService<CandidateDecisions>().Decide(owner, team, candidate, Decision.Advance, "Clear", Cancel));
-        Assert.Equal(
-            TeamOutcome.Succeeded,
-            (await GetService<ReportLinks>().Share(owner, team, assessment, days: 7, Cancel)).Outcome);
+        (await GetService<GradingTeams>().SetGrader(
+            owner, team, assessment, colleague, isWanted: true, Cancel)).Succeeded();
+        (await GetService<Estimates>().Save(owner, team, assessment, slot: 0, estimate: 7, Cancel)).Succeeded();
+        (await GetService<CandidateDecisions>().Decide(
+            owner, team, candidate, Decision.Advance, "Clear", Cancel)).Succeeded();
+        (await GetService<ReportLinks>().Share(owner, team, assessment, days: 7, Cancel)).Succeeded();
         var corrected = Item.Replace("answer: true", "answer: false", StringComparison.Ordinal);
         var today = await Publish(owner, colleague, team, asked.Id, corrected);
-        Assert.Equal(TeamOutcome.Succeeded, await GetService<Corrections>().Apply(
-            owner, team, assessment, new(asked.ContentHash, today.ContentHash), "The key was wrong", Cancel));
+        (await GetService<Corrections>().Apply(
+            owner, team, assessment, new(asked.ContentHash, today.ContentHash), "The key was wrong", Cancel))
+            .Succeeded();
         await CountGroups(owner, team, assessment);
         await HoldInterview(owner, team, assessment, candidate);
         await UpdateTest(owner, colleague, team);
@@ -127,7 +122,7 @@ internal sealed class Company(IServiceProvider services)
         await Publish(owner, colleague, team, id, Choice + Edited);
         var pending = await GetService<SetUpdates>().FindPending(owner, team, set, Cancel);
         var request = new SetUpdateRequest(pending!.Basis);
-        Assert.True((await GetService<SetUpdates>().Apply(owner, team, set, request, Cancel)).Succeeded);
+        (await GetService<SetUpdates>().Apply(owner, team, set, request, Cancel)).Succeeded();
         var current = await GetService<Assessments>().FindCurrent(owner, team, test, Cancel);
         await TalkThrough(owner, team, await Choose(owner, team, current!.Id, "Cy", option: 2));
         await GetService<CandidateDecisions>().Decide(owner, team, ann, Decision.Decline, "By the score", Cancel);
@@ -150,16 +145,17 @@ internal sealed class Company(IServiceProvider services)
             await Publish(owner, colleague, team, id, text);
             var pending = await GetService<SetUpdates>().FindPending(owner, team, set, Cancel);
             var request = new SetUpdateRequest(pending!.Basis);
-            Assert.True((await GetService<SetUpdates>().Apply(owner, team, set, request, Cancel)).Succeeded);
+            (await GetService<SetUpdates>().Apply(owner, team, set, request, Cancel)).Succeeded();
         }
     }
 
     private async Task<Guid> Choose(Guid user, Guid team, Guid test, string name, int option)
     {
         var person = new NewCandidate(name, $"{name.ToLowerInvariant()}@example.org");
-        var link = (await GetService<IdempotentInvitations>().InviteAll(user, team, test, [person], Cancel)).Value![0];
+        var link = (await GetService<IdempotentInvitations>().InviteAll(
+            user, team, test, [person], Cancel)).Succeeded()[0];
         var browser = await GetService<VisitorAccounts>().Create(Cancel);
-        var candidate = (await GetService<AssessmentSeats>().Start(link.Key, browser, Cancel)).Value;
+        var candidate = (await GetService<AssessmentSeats>().Start(link.Key, browser, Cancel)).Succeeded();
         var seat = (await GetService<AssessmentSeats>().Find(browser, candidate, Cancel))!;
         await GetService<QuizSessions>().Answer(
             new Submission(seat.Learner, seat.Session, 0, 1, $"{option}", Confidence: null), Cancel);
@@ -171,13 +167,13 @@ internal sealed class Company(IServiceProvider services)
     {
         var set = (await GetService<Assessments>().Find(owner, team, assessment, Cancel))!.Set;
         var interviews = GetService<LiveInterviews>();
-        var id = (await interviews.Start(owner, team, set, new([owner]) { Name = "Other Name" }, Cancel)).Value;
+        var id = (await interviews.Start(owner, team, set, new([owner]) { Name = "Other Name" }, Cancel)).Succeeded();
         var interview = (await GetService<Scorecards>().List(owner, team, new(id), Cancel))![0];
         await GetService<CandidateScreens>().ShowBoard(owner, team, id, isShown: true, Cancel);
         await GetService<CandidateScreens>().SaveBoard(interview.Key!, new("{}", 0), Cancel);
         var kit = (await GetService<LiveInterviewKits>().GetForInterview(owner, team, id, Cancel))!;
         var card = new Scorecard([.. kit.Questions.Select(_ => new ScorecardAnswer([0]))], Recommendation.Yes, "Clear");
-        Assert.Equal(TeamOutcome.Succeeded, await GetService<Scorecards>().Submit(owner, team, id, card, Cancel));
+        (await GetService<Scorecards>().Submit(owner, team, id, card, Cancel)).Succeeded();
         await GetService<InterviewDecisions>().Decide(owner, team, [id], Decision.Advance, "Clear", Cancel);
         await GetService<CandidateProfiles>().Merge(owner, team, candidate, interview.Candidate.Id, Cancel);
     }
@@ -185,22 +181,22 @@ internal sealed class Company(IServiceProvider services)
     private async Task TalkThrough(Guid owner, Guid team, Guid candidate)
     {
         var request = new NewLiveInterview([owner]) { Candidate = candidate };
-        var id = (await GetService<LiveInterviews>().StartAboutTest(owner, team, request, Cancel)).Value;
+        var id = (await GetService<LiveInterviews>().StartAboutTest(owner, team, request, Cancel)).Succeeded();
         var card = new Scorecard([new ScorecardAnswer([0], "Gave the reason")], Recommendation.No, "Guessed");
-        Assert.Equal(TeamOutcome.Succeeded, await GetService<Scorecards>().Submit(owner, team, id, card, Cancel));
+        (await GetService<Scorecards>().Submit(owner, team, id, card, Cancel)).Succeeded();
     }
 
     private async Task CountGroups(Guid owner, Guid team, Guid assessment)
     {
         var person = new NewCandidate("Third Name", "third@example.org") { ExternalId = "4711" };
         var (id, key) =
-            (await GetService<IdempotentInvitations>().InviteAll(owner, team, assessment, [person], Cancel)).Value![0];
-        Assert.Equal(
-            TeamOutcome.Succeeded,
-            await GetService<CandidateDecisions>().Decide(owner, team, id, Decision.Decline, "No answer", Cancel));
+            (await GetService<IdempotentInvitations>().InviteAll(
+                owner, team, assessment, [person], Cancel)).Succeeded()[0];
+        (await GetService<CandidateDecisions>().Decide(
+            owner, team, id, Decision.Decline, "No answer", Cancel)).Succeeded();
         await GetService<DecisionMessages>().Send(owner, team, new(Decision.Decline, "Sorry", [id]), Cancel);
-        Assert.Equal(TeamOutcome.Succeeded, await GetService<DemographicSurveys>().Submit(
-            key, ImmutableDictionary<string, string>.Empty.Add("gender", "Woman"), Cancel));
+        (await GetService<DemographicSurveys>().Submit(
+            key, ImmutableDictionary<string, string>.Empty.Add("gender", "Woman"), Cancel)).Succeeded();
     }
 
     private async Task LetColleaguesJoin(Guid owner, Guid team)
@@ -212,8 +208,8 @@ internal sealed class Company(IServiceProvider services)
         var signIn =
             await GetService<SignIns>().Begin(owner, visitor: null, replaced: null, "Firefox on Linux", Cancel);
         await GetService<JoinRules>().Apply(signIn, "Company", login.ProviderKey, "owner@company.example", Cancel);
-        Assert.Equal(TeamOutcome.Succeeded, await GetService<JoinRules>().Set(
-            owner, team, new CompanySignIn("Company", "company.example"), TeamRole.Viewer, Cancel));
+        (await GetService<JoinRules>().Set(
+            owner, team, new CompanySignIn("Company", "company.example"), TeamRole.Viewer, Cancel)).Succeeded();
     }
 
     private async Task Rehearse(Guid user)
@@ -244,14 +240,10 @@ internal sealed class Company(IServiceProvider services)
         var read = GetService<OwnQuestions>().Parse(
             id, text.Replace("title:", $"id: {id}\ntitle:", StringComparison.Ordinal));
         Assert.True(read.Question is not null, read.Problem);
-        Assert.Equal(TeamOutcome.Succeeded, await questionStore.Save(author, team, read.Question, Cancel));
+        (await questionStore.Save(author, team, read.Question, Cancel)).Succeeded();
         var hash = read.Question.ContentHash;
-        Assert.Equal(
-            TeamOutcome.Succeeded,
-            await questionStore.ApplyStep(author, team, id, hash, ReviewStep.SentToReview, "", Cancel));
-        Assert.Equal(
-            TeamOutcome.Succeeded,
-            await questionStore.ApplyStep(reader, team, id, hash, ReviewStep.Published, "", Cancel));
+        (await questionStore.ApplyStep(author, team, id, hash, ReviewStep.SentToReview, "", Cancel)).Succeeded();
+        (await questionStore.ApplyStep(reader, team, id, hash, ReviewStep.Published, "", Cancel)).Succeeded();
 
         // Otherwise, sets would need approval, too.
         await GetService<TeamStore>().RequireApproval(author, team, isWanted: false, Cancel);
@@ -261,11 +253,9 @@ internal sealed class Company(IServiceProvider services)
     private async Task<Guid> Assess(Guid user, Guid team, string question)
     {
         var sets = GetService<QuestionSets>();
-        var set = (await sets.Create(user, team, "Senior", Cancel)).Value;
+        var set = (await sets.Create(user, team, "Senior", Cancel)).Succeeded();
         var section = new SetSection("Core", 1, 60, IsShuffled: false, [new FixedPart(question)]);
-        Assert.Equal(
-            TeamOutcome.Succeeded,
-            await sets.Save(user, team, set, "Senior", new SetDefinition([section], []), Cancel));
+        (await sets.Save(user, team, set, "Senior", new SetDefinition([section], []), Cancel)).Succeeded();
         Assert.Empty((await sets.Publish(user, team, set, Cancel))!.Faults);
         var now = DateTimeOffset.UtcNow;
         var terms = new AssessmentTerms
@@ -276,26 +266,20 @@ internal sealed class Company(IServiceProvider services)
             KeepUntil = now.AddDays(90),
             Minutes = 60,
         };
-        return (await GetService<Assessments>().Create(user, team, set, 1, terms, Cancel)).Value;
+        return (await GetService<Assessments>().Create(user, team, set, 1, terms, Cancel)).Succeeded();
     }
 
     private async Task Connect(Guid user, Guid team, Guid assessment)
     {
-        Assert.Equal(
-            TeamOutcome.Succeeded,
-            (await GetService<ApiKeys>().Create(user, team, "Tracker", ApiScopes.ReadResults, Cancel)).Outcome);
-        Assert.Equal(
-            TeamOutcome.Succeeded,
-            (await GetService<WebhookEndpoints>().Add(user, team, "https://hooks.example.org/", Cancel)).Outcome);
+        (await GetService<ApiKeys>().Create(user, team, "Tracker", ApiScopes.ReadResults, Cancel)).Succeeded();
+        (await GetService<WebhookEndpoints>().Add(user, team, "https://hooks.example.org/", Cancel)).Succeeded();
         var inviting = new InvitationRequest([new NewCandidate("First Name", "first@example.org")])
         {
             Name = "request",
             WantsEmails = true,
             CanEmail = true,
         };
-        Assert.Equal(
-            TeamOutcome.Succeeded,
-            (await GetService<IdempotentInvitations>().Invite(user, team, assessment, inviting, Cancel)).Outcome);
+        (await GetService<IdempotentInvitations>().Invite(user, team, assessment, inviting, Cancel)).Succeeded();
     }
 
     private async Task GradeWrittenAnswer(Guid user, Guid team)
@@ -303,8 +287,7 @@ internal sealed class Company(IServiceProvider services)
         var assessment = await Assess(user, team, Repository.Bank.Questions.OfType<OpenQuestion>().First().Id);
         await Answer(user, team, assessment, OpenQuestion.Submission("", "I'd use an outbox."));
         var grade = new RubricGrade(0, [0]) { Comment = "Clear" };
-        Assert.Equal(
-            TeamOutcome.Succeeded, await GetService<BlindGrading>().GradeNext(user, team, assessment, grade, Cancel));
+        (await GetService<BlindGrading>().GradeNext(user, team, assessment, grade, Cancel)).Succeeded();
     }
 
     /// <summary>Takes the assessment, switching devices partway through.</summary>
@@ -312,12 +295,12 @@ internal sealed class Company(IServiceProvider services)
     {
         var seats = GetService<AssessmentSeats>();
         var links = (await GetService<IdempotentInvitations>().InviteAll(
-            user, team, assessment, [new NewCandidate("Second Name", "second@example.org")], Cancel)).Value;
+            user, team, assessment, [new NewCandidate("Second Name", "second@example.org")], Cancel)).Succeeded();
         var key = links!.Single().Key;
         var visitors = GetService<VisitorAccounts>();
-        Assert.True((await seats.Start(key, await visitors.Create(Cancel), Cancel)).Succeeded);
+        (await seats.Start(key, await visitors.Create(Cancel), Cancel)).Succeeded();
         var browser = await visitors.Create(Cancel);
-        var candidate = (await seats.Continue(key, browser, Cancel))!.Value;
+        var candidate = (await seats.Continue(key, browser, Cancel)).Succeeded();
         var seat = (await seats.Find(browser, candidate, Cancel))!;
         if (answer is not null)
         {

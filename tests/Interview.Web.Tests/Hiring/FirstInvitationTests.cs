@@ -154,7 +154,8 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
         var (owner, _, team) = await Team();
         var set = await owner.Publishes(team, "messaging/idempotent-methods");
         var request = new NewLiveInterview([owner.Id]) { Name = "Ines", Email = address };
-        var id = (await GetService<LiveInterviews>().Start(owner.Id, GetId(team), GetId(set), request, Cancel)).Value;
+        var id = (await GetService<LiveInterviews>().Start(
+            owner.Id, GetId(team), GetId(set), request, Cancel)).Succeeded();
         using var scored = await owner.Sends($"{team}/interviews/{id}", "scorecard", ("Form.Recommendation", "No"));
         var page = scored.Target()!.Split('#')[0];
         Assert.Null(await app.Decide(owner.Id, GetId(team), id, Decision.Decline, "Vague"));
@@ -210,7 +211,7 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
     private async Task<Guid> Finish(string link)
     {
         var browser = await GetService<VisitorAccounts>().Create(Cancel);
-        var candidate = (await GetService<AssessmentSeats>().Start(link.Split('/')[^1], browser, Cancel))!.Value;
+        var candidate = (await GetService<AssessmentSeats>().Start(link.Split('/')[^1], browser, Cancel)).Succeeded();
         var (learner, session) = (await GetService<AssessmentSeats>().Find(browser, candidate, Cancel))!;
         var answer = new Submission(learner, session, 11, 1, "\nI'd cache misses.", Confidence: null);
         await GetService<QuizSessions>().Answer(answer, Cancel);

@@ -158,12 +158,12 @@ public sealed class InterviewRunTests(AppWithClock app) : IClassFixture<AppWithC
         var (team, set) = (Guid.Parse(ids[2]), Guid.Parse(ids[4]));
         var test = await Get<Assessments>().Create(owner.Id, team, set, 1, HiringTeam.Terms, Cancel);
         var links = await Get<IdempotentInvitations>()
-            .InviteAll(owner.Id, team, test.Value, [new NewCandidate("Some Name", "name@example.org")], Cancel);
-        var link = links.Value!.Single();
+            .InviteAll(owner.Id, team, test.Succeeded(), [new NewCandidate("Some Name", "name@example.org")], Cancel);
+        var link = links.Succeeded().Single();
         await Take(link, answer);
         var started = await Get<LiveInterviews>()
             .StartAboutTest(owner.Id, team, new([owner.Id]) { Candidate = link.Candidate }, Cancel);
-        return await Open(owner, $"/teams/{team}/interviews/{started.Value}");
+        return await Open(owner, $"/teams/{team}/interviews/{started.Succeeded()}");
     }
 
     private async Task Take(CandidateLink link, string? answer)

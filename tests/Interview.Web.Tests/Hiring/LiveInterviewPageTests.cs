@@ -233,7 +233,7 @@ public sealed class LiveInterviewPageTests(AppWithClock app) : IClassFixture<App
         var key = await app.Services.GetRequiredService<ApiKeys>()
             .Create(owner.Id, Guid.Parse(team.Split('/')[^1]), "Reports", ApiScopes.ReadResults, Cancel);
         var client = app.CreateClient();
-        client.DefaultRequestHeaders.Authorization = new("Bearer", key.Value);
+        client.DefaultRequestHeaders.Authorization = new("Bearer", key.Succeeded());
 
         var page = await client.GetFromJsonAsync<JsonElement>("/api/v1/interviews", Cancel);
 

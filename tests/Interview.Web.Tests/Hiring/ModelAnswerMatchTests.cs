@@ -98,7 +98,7 @@ public sealed partial class ModelAnswerMatchTests(App app, ITestOutputHelper out
     private async Task<Guid> Answer(HiringTeam team, string text)
     {
         var browser = await Get<VisitorAccounts>().Create(Cancel);
-        var candidate = (await Get<AssessmentSeats>().Start((await team.Invite()).Key, browser, Cancel))!.Value;
+        var candidate = (await Get<AssessmentSeats>().Start((await team.Invite()).Key, browser, Cancel)).Succeeded();
         var (learner, session) = (await Get<AssessmentSeats>().Find(browser, candidate, Cancel))!;
         await Get<QuizSessions>().Answer(new Submission(learner, session, 0, 1, $"\n{text}", Confidence: null), Cancel);
         await Get<QuizSessions>().Finish(learner, session, Cancel);

@@ -1,4 +1,3 @@
-using Interview.Data.Hiring;
 using Interview.Data.Hiring.Assessing;
 using Interview.Data.Hiring.Members;
 using Interview.Data.Hiring.Sets;
@@ -53,9 +52,7 @@ public sealed class NewAssessmentTests(MailingApp app) : IClassFixture<MailingAp
     public async Task A_set_that_needs_approval_is_refused_by_the_page_and_the_service()
     {
         var (owner, team, set) = await CreateDraft();
-        Assert.Equal(
-            TeamOutcome.Succeeded,
-            await Get<TeamStore>().RequireApproval(owner.Id, team, isWanted: true, Cancel));
+        (await Get<TeamStore>().RequireApproval(owner.Id, team, isWanted: true, Cancel)).Succeeded();
         var terms = TermsForm.CreateDefault("Ours", 30, Get<TimeProvider>().GetUtcNow());
 
         using var refused = await owner.Sends($"/teams/{team}/start?set={set}", "invite", Ann);
@@ -107,7 +104,7 @@ public sealed class NewAssessmentTests(MailingApp app) : IClassFixture<MailingAp
     {
         var (owner, _) = await app.Register();
         var team = Guid.Parse((await owner.CreatesTeam()).Split('/')[^1]);
-        var set = (await Get<QuestionSets>().Create(owner.Id, team, "Ours", Cancel)).Value;
+        var set = (await Get<QuestionSets>().Create(owner.Id, team, "Ours", Cancel)).Succeeded();
         await Get<QuestionSets>().Save(owner.Id, team, set, "Ours", Define(minutes: 30), Cancel);
         return (owner, team, set);
     }

@@ -79,10 +79,9 @@ public sealed class QuestionGridTests(SmallApp app) : IAsyncLifetime
 
         var teamQuestion = (await ListItems())[0];
         Assert.Equal(TeamQuestionState.Draft, teamQuestion.State);
-        Assert.Equal(
-            TeamOutcome.ApprovalRequired,
-            await app.Services.GetRequiredService<TeamQuestionBatches>()
-                .Publish(_member.Id, _team, [teamQuestion.Question], Cancel));
+        Assert.IsType<TeamRefusal.ApprovalRequired>(
+            (await app.Services.GetRequiredService<TeamQuestionBatches>()
+                .Publish(_member.Id, _team, [teamQuestion.Question], Cancel)).Refusal);
     }
 
     private static Task Click<T>(IRenderedComponent<T> component, string text)

@@ -82,7 +82,7 @@ public sealed class ReservedAccessTests(DefaultTeamsApp app) : IClassFixture<Def
     {
         var (owner, team) = await CreateOrdinaryTeam();
         var sets = Get<QuestionSets>();
-        var set = (await sets.Create(owner.Id, team.Id, "Senior", Cancel)).Value;
+        var set = (await sets.Create(owner.Id, team.Id, "Senior", Cancel)).Succeeded();
         var reserved = Get<QuestionBank>().ReservedQuestions.ToList();
         var anyTopic = new DrawnPart(1, Topic: "", From: 1, To: 5) { UsesTeamPool = true };
         SetPart[] parts = [new FixedPart(reserved[0].Id), DrawnPart.FromReserved(1, "senior-judgment"), anyTopic];
@@ -132,7 +132,7 @@ public sealed class ReservedAccessTests(DefaultTeamsApp app) : IClassFixture<Def
     private async Task<(Member Owner, Team Team)> CreateOrdinaryTeam()
     {
         var owner = await Member.Register(app);
-        var id = (await Get<TeamStore>().Create(owner.Id, "Payments", Cancel)).Value;
+        var id = (await Get<TeamStore>().Create(owner.Id, "Payments", Cancel)).Succeeded();
         return (owner, (await Get<TeamStore>().Find(owner.Id, id, Cancel))!);
     }
 

@@ -36,7 +36,7 @@ public sealed partial class ReservedQuestionTests(AppWithClock app) : IClassFixt
     public async Task Templates_ask_only_reserved_questions_and_survive_a_download()
     {
         var owner = await Member.Register(app);
-        var id = (await Get<TeamStore>().Create(owner.Id, "Payments", Cancel)).Value;
+        var id = (await Get<TeamStore>().Create(owner.Id, "Payments", Cancel)).Succeeded();
         var team = await Get<TeamStore>().Find(owner.Id, id, Cancel);
 
         var templates = Get<AssessmentTemplates>().ListForTeam(team!);

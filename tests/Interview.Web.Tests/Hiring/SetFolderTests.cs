@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using Interview.Data.Hiring;
 using Interview.Data.Hiring.Sets;
 using Interview.Data.Hiring.TeamQuestions;
 using Interview.Data.Questions;
@@ -86,7 +85,7 @@ public sealed class SetFolderTests(SmallApp app)
     {
         var (member, team, _, set) = await Team();
         var target = isSameTeam ? team : Guid.Parse((await member.CreatesTeam()).Split('/')[^1]);
-        var empty = (await Sets.Create(member.Id, target, NewSetForm.DefaultTitle, Cancel)).Value;
+        var empty = (await Sets.Create(member.Id, target, NewSetForm.DefaultTitle, Cancel)).Succeeded();
 
         await Import(member, target, (await Folders.Export(member.Id, team, set, Cancel))!, empty);
 
@@ -294,7 +293,7 @@ public sealed class SetFolderTests(SmallApp app)
     {
         var section = new SetSection("Core", 1, 5, IsShuffled: false, [new FixedPart("replication/claim")]);
         var draft = new SetDraft(title, new SetDefinition([section], []));
-        return (await app.Services.GetRequiredService<SetImports>().Save(member.Id, team, draft, Cancel)).Value;
+        return (await app.Services.GetRequiredService<SetImports>().Save(member.Id, team, draft, Cancel)).Succeeded();
     }
 
     private async Task AddRowAndEdit(Member member, Guid team, string own, Guid set)
@@ -304,7 +303,7 @@ public sealed class SetFolderTests(SmallApp app)
         await Sets.Save(member.Id, team, set, "Newer", draft with { Sections = draft.Sections.Add(extra) }, Cancel);
         var text = TeamQuestionText.WithId(own, $"{TeamQuestionText.Example}\n\nWritten later.\n");
         var edited = app.Services.GetRequiredService<OwnQuestions>().Parse(own, text).Question!;
-        Assert.Equal(TeamOutcome.Succeeded, await QuestionStore.Save(member.Id, team, edited, Cancel));
+        (await QuestionStore.Save(member.Id, team, edited, Cancel)).Succeeded();
     }
 
     /// <summary>A team with a question of its own, and a set that has one of everything.</summary>
@@ -315,7 +314,7 @@ public sealed class SetFolderTests(SmallApp app)
         var texts = app.Services.GetRequiredService<OwnQuestions>();
         var own = texts.NewIds().First();
         var question = texts.Parse(own, TeamQuestionText.WithId(own, TeamQuestionText.Example)).Question!;
-        Assert.Equal(TeamOutcome.Succeeded, await QuestionStore.Save(member.Id, team, question, Cancel));
+        (await QuestionStore.Save(member.Id, team, question, Cancel)).Succeeded();
         var draft = new SetDefinition(
             [
                 new SetSection("Core [1] #a", 2.5, 30, IsShuffled: true, [
@@ -326,9 +325,8 @@ public sealed class SetFolderTests(SmallApp app)
                 new SetSection("", 1, 10, IsShuffled: false, [new DrawnPart(1, "replication/quorum", 1, 5)]),
             ],
             [[own, "replication/claim"]]);
-        var set = (await Sets.Create(member.Id, team, "Senior", Cancel)).Value;
-        Assert.Equal(
-            TeamOutcome.Succeeded, await Sets.Save(member.Id, team, set, "Senior *backend* engineer", draft, Cancel));
+        var set = (await Sets.Create(member.Id, team, "Senior", Cancel)).Succeeded();
+        (await Sets.Save(member.Id, team, set, "Senior *backend* engineer", draft, Cancel)).Succeeded();
         return (member, team, own, set);
     }
 }

@@ -1,5 +1,4 @@
 using Bunit;
-using Interview.Data.Hiring;
 using Interview.Data.Hiring.Members;
 using Interview.Data.Hiring.Sets;
 using Interview.Data.Hiring.TeamQuestions;
@@ -303,17 +302,16 @@ public sealed class TeamImportTests(SmallApp app) : IAsyncLifetime
         var source = before.Source.Insert("---\n".Length, $"{keys}\n");
         var after = app.Services.GetRequiredService<OwnQuestions>().Parse(before.Id, source).Question!;
         var questionStore = app.Services.GetRequiredService<TeamQuestionStore>();
-        Assert.Equal(
-            TeamOutcome.Succeeded, await questionStore.Replace(_member.Id, _team, before.ContentHash, after, Cancel));
+        (await questionStore.Replace(_member.Id, _team, before.ContentHash, after, Cancel)).Succeeded();
     }
 
     private async Task<Guid> CreateSet(AddedImport import)
     {
         var sets = app.Services.GetRequiredService<QuestionSets>();
-        var set = (await sets.Create(_member.Id, _team, "Screen", Cancel)).Value;
+        var set = (await sets.Create(_member.Id, _team, "Screen", Cancel)).Succeeded();
         var parts = import.Questions.Select(question => new FixedPart(question.Id));
         var draft = new SetDefinition([new SetSection("Core", 1, 30, IsShuffled: false, [.. parts])], []);
-        Assert.Equal(TeamOutcome.Succeeded, await sets.Save(_member.Id, _team, set, "Screen", draft, Cancel));
+        (await sets.Save(_member.Id, _team, set, "Screen", draft, Cancel)).Succeeded();
         return set;
     }
 

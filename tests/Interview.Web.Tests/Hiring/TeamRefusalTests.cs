@@ -1,6 +1,4 @@
 using System.Net;
-using Interview.Data.Hiring;
-using Interview.Web.Hiring;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 
@@ -9,16 +7,6 @@ namespace Interview.Web.Tests.Hiring;
 [Collection(nameof(SharedSmallApps))]
 public sealed class TeamRefusalTests(SmallApp app)
 {
-    [Fact]
-    public void Each_refusal_that_a_team_can_get_has_a_message()
-    {
-        var fallback = TeamRefusals.DescribeForTeam(TeamOutcome.NotFound);
-
-        Assert.Equal(
-            [TeamOutcome.NotFound, TeamOutcome.Succeeded, TeamOutcome.NotOpen, TeamOutcome.Full],
-            Enum.GetValues<TeamOutcome>().Where(outcome => TeamRefusals.DescribeForTeam(outcome) == fallback));
-    }
-
     [Fact]
     public async Task The_last_owner_learns_why_they_cannot_leave_and_a_stranger_learns_nothing()
     {

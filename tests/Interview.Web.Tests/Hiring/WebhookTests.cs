@@ -181,10 +181,10 @@ public sealed class WebhookTests(WebhookApp app) : IClassFixture<WebhookApp>
         var services = app.Services;
         var (id, assessment) = (Guid.Parse(team.Split('/')[^1]), Guid.Parse(candidates.Split('/')[^2]));
         var links = (await services.GetRequiredService<IdempotentInvitations>().InviteAll(
-            owner.Id, id, assessment, [new NewCandidate("Some Name", "name@example.org")], Cancel)).Value;
+            owner.Id, id, assessment, [new NewCandidate("Some Name", "name@example.org")], Cancel)).Succeeded();
         var browser = await services.GetRequiredService<VisitorAccounts>().Create(Cancel);
         var seats = services.GetRequiredService<AssessmentSeats>();
-        var candidate = (await seats.Start(links!.Single().Key, browser, Cancel))!.Value;
+        var candidate = (await seats.Start(links!.Single().Key, browser, Cancel)).Succeeded();
         return (candidate, (await seats.Find(browser, candidate, Cancel))!);
     }
 

@@ -6,6 +6,7 @@ using Interview.Data.Hiring;
 using Interview.Data.Hiring.Reports;
 using Interview.Data.Questions;
 using Interview.Data.Sessions;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Exchange;
 using Interview.Questions;
 using Interview.Questions.Kinds;
@@ -175,7 +176,7 @@ public sealed partial class EveryKindTests(TeamApp app)
         if (!sample.CanBeRescored)
         {
             await team.Writes(sample.Corrected, question);
-            Assert.Equal(TeamOutcome.InvalidCorrection, await Apply());
+            Assert.IsType<TeamRefusal.InvalidCorrection>((await Apply()).Refusal);
             return;
         }
 
@@ -188,13 +189,13 @@ public sealed partial class EveryKindTests(TeamApp app)
         var preview = await Preview();
         Assert.NotNull(preview);
         Assert.Empty(preview.Kept);
-        Assert.Equal(TeamOutcome.Succeeded, await Apply());
+        (await Apply()).Succeeded();
         Assert.Equal("1", (await team.Browser.Page(assessment)).QuerySelector(".points strong")!.TextContent.Trim());
 
         Task<CorrectionPreview?> Preview() =>
             Get<Corrections>().Preview(team.Owner, team.Id, assessmentId, request, Cancel);
 
-        Task<TeamOutcome> Apply() =>
+        Task<Result<Done>> Apply() =>
             Get<Corrections>().Apply(team.Owner, team.Id, assessmentId, request, "Reordered", Cancel);
     }
 

@@ -21,19 +21,19 @@ public sealed class ApiKeys(TeamAuthorizer authorizer, IDbContextFactory<Intervi
 
     /// <summary>Creates an API key.</summary>
     /// <returns>The secret key, which is returned only once.</returns>
-    public Task<TeamResult<string>> Create(
+    public Task<Result<string>> Create(
         Guid user, Guid teamId, string name, ApiScopes scopes, CancellationToken cancel = default) =>
-        authorizer.Write<TeamResult<string>>(user, teamId, TeamRight.Manage, async context =>
+        authorizer.Write<string>(user, teamId, TeamRight.Manage, async context =>
         {
             if (string.IsNullOrWhiteSpace(name) || name.Length > MaxNameLength)
             {
-                return TeamOutcome.InvalidKeyName;
+                return new TeamRefusal.InvalidKeyName(MaxNameLength);
             }
 
             var hasUnknownScopes = (scopes & ~AllScopes) != ApiScopes.None;
             if (scopes == ApiScopes.None || hasUnknownScopes)
             {
-                return TeamOutcome.InvalidScopes;
+                return new TeamRefusal.InvalidScopes();
             }
 
             var key = Generate();
@@ -52,7 +52,7 @@ public sealed class ApiKeys(TeamAuthorizer authorizer, IDbContextFactory<Intervi
         }, cancel);
 
     /// <summary>Revokes an API key.</summary>
-    public Task<TeamOutcome> Withdraw(Guid user, Guid teamId, Guid key, CancellationToken cancel = default) =>
+    public Task<Result<Done>> Withdraw(Guid user, Guid teamId, Guid key, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Manage, context => Withdraw(context, key), cancel);
 
     /// <summary>Returns the caller for an API key, or null if the key is unknown, revoked, or suspended.</summary>
@@ -73,11 +73,11 @@ public sealed class ApiKeys(TeamAuthorizer authorizer, IDbContextFactory<Intervi
     internal static string Generate() => Prefix + LinkKey.Generate();
 
     /// <summary>Stores a key and returns its ID.</summary>
-    internal static async Task<TeamResult<Guid>> Add(TeamContext context, string name, ApiScopes scopes, string key)
+    internal static async Task<Result<Guid>> Add(TeamContext context, string name, ApiScopes scopes, string key)
     {
         if (await QueryActive(context).CountAsync() >= MaxKeys)
         {
-            return TeamOutcome.TooManyKeys;
+            return new TeamRefusal.TooManyKeys(MaxKeys);
         }
 
         var row = new ApiKeyRow
@@ -95,20 +95,20 @@ public sealed class ApiKeys(TeamAuthorizer authorizer, IDbContextFactory<Intervi
     }
 
     /// <summary>Revokes a key, and stops callbacks to any applicant tracking system that uses it.</summary>
-    internal static async Task<TeamOutcome> Withdraw(TeamContext context, Guid key)
+    internal static async Task<Result<Done>> Withdraw(TeamContext context, Guid key)
     {
         var keyQuery = QueryActive(context).Where(row => row.Id == key);
         var name = await keyQuery.Select(row => row.Name).SingleOrDefaultAsync();
         if (name is null)
         {
-            return TeamOutcome.NotFound;
+            return new Refusal.NotFound();
         }
 
         await keyQuery.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.KeyHash, (string?)null));
         await context.Db.Webhooks.Where(row => row.Id == key).ExecuteDeleteAsync();
         await DeletionLog.Add(context.Db, DeletionKind.ApiKey, key, context.Now);
         await context.WriteAuditEntry(TeamAction.WithdrewKey, key, name);
-        return TeamOutcome.Succeeded;
+        return new Done();
     }
 
     internal static IQueryable<ApiKeyRow> QueryActive(TeamContext context) =>

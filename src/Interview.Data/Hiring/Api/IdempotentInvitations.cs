@@ -21,20 +21,20 @@ public sealed class IdempotentInvitations(TeamAuthorizer authorizer, EmailEncryp
 
     /// <summary>Invites people, or replays the result of the same request from the last 24 hours.</summary>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<TeamResult<InvitationAnswer>> Invite(
+    public Task<Result<InvitationAnswer>> Invite(
         Guid user, Guid teamId, Guid assessment, InvitationRequest inviting, CancellationToken cancel = default)
     {
         var batch = Prepare(inviting, $"{assessment}");
-        return authorizer.Write<TeamResult<InvitationAnswer>>(user, teamId, TeamRight.Curate, async context =>
+        return authorizer.Write<InvitationAnswer>(user, teamId, TeamRight.Curate, async context =>
         {
             if (batch is null)
             {
-                return TeamOutcome.InvalidPerson;
+                return new TeamRefusal.InvalidPerson();
             }
 
             if (!await context.QueryAssessment(assessment).AnyAsync())
             {
-                return TeamOutcome.NotFound;
+                return new Refusal.NotFound();
             }
 
             if (await FindReplay(context, batch) is { } replay)
@@ -43,12 +43,12 @@ public sealed class IdempotentInvitations(TeamAuthorizer authorizer, EmailEncryp
             }
 
             var target = await context.FindInvitationTarget(assessment);
-            if (!target.Succeeded)
+            if (target is not Guid id)
             {
-                return target.Outcome;
+                return target.Refusal!;
             }
 
-            return await Add(context, target.Value, batch);
+            return await Add(context, id, batch);
         }, cancel);
     }
 
@@ -56,7 +56,7 @@ public sealed class IdempotentInvitations(TeamAuthorizer authorizer, EmailEncryp
     /// <param name="teamId">The team. If it requires approval, the set must already be approved.</param>
     /// <param name="first">The set and the terms.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public async Task<TeamResult<InvitationAnswer>> InviteFirst(
+    public async Task<Result<InvitationAnswer>> InviteFirst(
         Guid user,
         Guid teamId,
         FirstAssessment first,
@@ -66,11 +66,11 @@ public sealed class IdempotentInvitations(TeamAuthorizer authorizer, EmailEncryp
         var invitesAgain = inviting.InvitesAgain || first.OpenTest is null;
         var batch = Prepare(inviting with { InvitesAgain = invitesAgain }, first.Set.Title);
         await sets.PreloadQuestions(user, teamId, cancel);
-        return await authorizer.Write<TeamResult<InvitationAnswer>>(user, teamId, TeamRight.Curate, async context =>
+        return await authorizer.Write<InvitationAnswer>(user, teamId, TeamRight.Curate, async context =>
         {
             if (batch is null)
             {
-                return TeamOutcome.InvalidPerson;
+                return new TeamRefusal.InvalidPerson();
             }
 
             if (await FindReplay(context, batch) is { } replay)
@@ -79,12 +79,12 @@ public sealed class IdempotentInvitations(TeamAuthorizer authorizer, EmailEncryp
             }
 
             var assessment = await Assessments.Add(context, sets, first);
-            if (!assessment.Succeeded)
+            if (assessment is not Guid id)
             {
-                return assessment.Outcome;
+                return assessment.Refusal!;
             }
 
-            return await Add(context, assessment.Value, batch);
+            return await Add(context, id, batch);
         }, cancel);
     }
 

@@ -59,16 +59,16 @@ public sealed class AssessmentLinks(
     /// the same browser replaces that link.
     /// </summary>
     /// <returns>The secret part of the new link.</returns>
-    public Task<TeamResult<string>> Enroll(
+    public Task<Result<string>> Enroll(
         string openKey, Guid browser, string name, string email, CancellationToken cancel = default) =>
-        transactions.Run<TeamResult<string>>(async db =>
+        transactions.Run<Result<string>>(async db =>
         {
             var hash = LinkKey.Hash(openKey);
             var now = time.GetNow();
             var person = new NewCandidate(name, email);
             if (!Candidates.IsValid(person))
             {
-                return TeamOutcome.InvalidPerson;
+                return new TeamRefusal.InvalidPerson();
             }
 
             var linked = db.Assessments.Where(row => row.OpenKeyHash == hash);
@@ -79,12 +79,12 @@ public sealed class AssessmentLinks(
             var assessment = await linked.SingleOrDefaultAsync();
             if (assessment is null)
             {
-                return TeamOutcome.NotFound;
+                return new Refusal.NotFound();
             }
 
             if (!assessment.Terms.IsOpenAt(now))
             {
-                return TeamOutcome.NotOpen;
+                return new TeamRefusal.NotOpen();
             }
 
             return await IssueLink(db, assessment, number, person, browser, now);
@@ -124,7 +124,7 @@ public sealed class AssessmentLinks(
     /// <summary>
     /// Issues a link. An email address can sign up twice, because a refusal would reveal who has applied.
     /// </summary>
-    private static async Task<TeamResult<string>> IssueLink(
+    private static async Task<Result<string>> IssueLink(
         InterviewDb db, AssessmentRow assessment, int number, NewCandidate person, Guid browser, DateTimeOffset now)
     {
         var key = LinkKey.Generate();
@@ -138,12 +138,12 @@ public sealed class AssessmentLinks(
 
         if (await db.IsSetArchived(assessment.SetId))
         {
-            return TeamOutcome.SetArchived;
+            return new TeamRefusal.SetArchived();
         }
 
         if (await invited.CountAsync(row => row.IsFromOpenLink) >= assessment.OpenMost)
         {
-            return TeamOutcome.Full;
+            return new TeamRefusal.Full();
         }
 
         var created = Invitation.CreateRow(assessment, number, person, key, now) with

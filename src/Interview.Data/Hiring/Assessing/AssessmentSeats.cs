@@ -21,7 +21,7 @@ public sealed class AssessmentSeats(
     /// <summary>Starts the attempt with the extra time that the candidate chose, unless the team gave more.</summary>
     /// <remarks>Repeating it in the same browser changes nothing.</remarks>
     /// <returns>The candidate's ID.</returns>
-    public async Task<TeamResult<Guid>> Start(
+    public async Task<Result<Guid>> Start(
         string key, Guid browser, int extraMinutes, CancellationToken cancel = default)
     {
         await using var reader = await contexts.CreateDbContextAsync(cancel);
@@ -30,7 +30,7 @@ public sealed class AssessmentSeats(
             .SingleOrDefaultAsync(cancel);
         if (assessment is null)
         {
-            return TeamOutcome.NotFound;
+            return new Refusal.NotFound();
         }
 
         // Draw before the transaction, because a write blocks other writers.
@@ -38,28 +38,29 @@ public sealed class AssessmentSeats(
         var started = await transactions.Run(async db =>
         {
             var result = await ApplyInBrowser(db, key, StartUnlessUpdated);
-            if (result.Value?.Session is { } session && !await db.Sessions.AnyAsync(row => row.Id == session.Id))
+            if (result is Invitation { Session: { } session } changed
+                && !await db.Sessions.AnyAsync(row => row.Id == session.Id))
             {
                 db.Users.Add(new UserRow { Id = session.UserId, CreatedAt = session.StartedAt });
                 await SessionStarter.Write(db, session, plannedQuestions);
-                await SignUpProofs.ProveByEmailedLink(db, assessment.TeamId, result.Value);
+                await SignUpProofs.ProveByEmailedLink(db, assessment.TeamId, changed);
             }
 
             return result.Map(invitation => invitation.Row.Id);
         }, cancel);
 
         // If the test was updated after the draw, draw again.
-        return started.Outcome == TeamOutcome.EditConflict ? await Start(key, browser, extraMinutes, cancel) : started;
+        return started is TeamRefusal.EditConflict ? await Start(key, browser, extraMinutes, cancel) : started;
 
-        TeamResult<Invitation> StartUnlessUpdated(Invitation invitation) =>
+        Result<Invitation> StartUnlessUpdated(Invitation invitation) =>
             invitation.SetVersion == assessment.GetCurrentVersion()
                 ? invitation.Start(browser, extraMinutes)
-                : TeamOutcome.EditConflict;
+                : new TeamRefusal.EditConflict();
     }
 
     /// <summary>Continues a running or reopened attempt in this browser, and locks out the previous browser.</summary>
     /// <returns>The candidate's ID.</returns>
-    public async Task<TeamResult<Guid>> Continue(string key, Guid browser, CancellationToken cancel = default)
+    public async Task<Result<Guid>> Continue(string key, Guid browser, CancellationToken cancel = default)
     {
         // Record any outage that has just ended first, so that its time isn't added to the restarted clock.
         await heartbeat.Beat(cancel);
@@ -116,9 +117,9 @@ public sealed class AssessmentSeats(
     /// <param name="browser">The browser's learner ID.</param>
     /// <param name="size">How many characters were pasted; 0 for anything else.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<TeamOutcome> RecordEvidence(
+    public Task<Result<Done>> RecordEvidence(
         Guid browser, Guid candidate, EvidenceKind kind, int size, CancellationToken cancel = default) =>
-        transactions.Run(async db =>
+        transactions.Run<Result<Done>>(async db =>
         {
             var now = time.GetNow();
             var running = db.Sessions.Where(session => session.FinishedAt == null && session.Deadline > now);
@@ -129,7 +130,7 @@ public sealed class AssessmentSeats(
                 .SingleOrDefaultAsync();
             if (assessment is null)
             {
-                return TeamOutcome.NotFound;
+                return new Refusal.NotFound();
             }
 
             var isRecorded = kind switch
@@ -140,17 +141,17 @@ public sealed class AssessmentSeats(
             };
             if (!isRecorded || size < 0)
             {
-                return TeamOutcome.InvalidChoice;
+                return new TeamRefusal.InvalidChoice();
             }
 
             if (await db.Evidence.CountAsync(entry => entry.CandidateId == candidate) >= MaxEvidenceEntries)
             {
-                return TeamOutcome.TooMuchEvidence;
+                return new TeamRefusal.TooMuchEvidence();
             }
 
             db.Evidence.Add(EvidenceRow.Create(candidate, kind, size, now));
             await db.SaveChangesAsync();
-            return TeamOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     /// <summary>
@@ -164,11 +165,11 @@ public sealed class AssessmentSeats(
             now,
             invitation => invitation.Row.HasEmail(current.Email) ? invitation : invitation.ReleaseBrowser());
 
-    private async Task<TeamResult<Invitation>> ApplyInBrowser(
-        InterviewDb db, string key, Func<Invitation, TeamResult<Invitation>> command)
+    private async Task<Result<Invitation>> ApplyInBrowser(
+        InterviewDb db, string key, Func<Invitation, Result<Invitation>> command)
     {
         var result = await InvitationStore.Apply(db, db.QueryCandidateByLink(key), time.GetNow(), command);
-        if (result.Value is { } invitation)
+        if (result is Invitation invitation)
         {
             await ReleaseOthers(db, invitation.Row, invitation.Now);
         }

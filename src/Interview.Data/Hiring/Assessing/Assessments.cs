@@ -12,7 +12,7 @@ public sealed class Assessments(TeamAuthorizer authorizer, QuestionSets sets)
     public const int MaxPublicCandidates = 10_000;
 
     /// <summary>Publishes a set and creates its assessment.</summary>
-    public async Task<TeamResult<Guid>> PublishAndCreate(
+    public async Task<Result<Guid>> PublishAndCreate(
         Guid user, Guid teamId, FirstAssessment first, CancellationToken cancel = default)
     {
         await sets.PreloadQuestions(user, teamId, cancel);
@@ -79,14 +79,14 @@ public sealed class Assessments(TeamAuthorizer authorizer, QuestionSets sets)
     /// settings can't change.
     /// </summary>
     /// <returns>The changes that invited candidates have to be told.</returns>
-    public Task<TeamResult<List<SavedInvitationChange>>> UpdateTerms(
+    public Task<Result<List<SavedInvitationChange>>> UpdateTerms(
         Guid user,
         Guid teamId,
         Guid assessment,
         AssessmentTerms terms,
         InvitationChangeOptions options,
         CancellationToken cancel = default) =>
-        authorizer.Write<TeamResult<List<SavedInvitationChange>>>(user, teamId, TeamRight.Curate, async context =>
+        authorizer.Write<List<SavedInvitationChange>>(user, teamId, TeamRight.Curate, async context =>
         {
             await context.Lock();
             var invited = context.QueryTeamCandidates().Where(row => row.AssessmentId == assessment);
@@ -94,7 +94,7 @@ public sealed class Assessments(TeamAuthorizer authorizer, QuestionSets sets)
                 && terms.AreValid
                 && await PromisedDeadlines.DoesAnyoneLoseTime(context, invited, terms.ClosesAt))
             {
-                return TeamOutcome.ShortensDeadline;
+                return new TeamRefusal.ShortensDeadline();
             }
 
             return await InvitationChanges.Apply(
@@ -105,27 +105,27 @@ public sealed class Assessments(TeamAuthorizer authorizer, QuestionSets sets)
     /// <param name="maxCandidates">The candidate limit, from 1 to <see cref="MaxPublicCandidates"/>.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>The link's secret key, which is returned only once.</returns>
-    public Task<TeamResult<string>> CreatePublicLink(
+    public Task<Result<string>> CreatePublicLink(
         Guid user, Guid teamId, Guid assessment, int maxCandidates, CancellationToken cancel = default) =>
-        authorizer.Write<TeamResult<string>>(user, teamId, TeamRight.Curate, async context =>
+        authorizer.Write<string>(user, teamId, TeamRight.Curate, async context =>
         {
             await context.Lock();
             if (await context.QueryCurrentAssessment(assessment).AnyAsync(row => row.OpenKeyHash != null))
             {
-                return TeamOutcome.PublicLinkExists;
+                return new TeamRefusal.PublicLinkExists();
             }
 
             return await IssuePublicLink(context, assessment, maxCandidates);
         }, cancel);
 
     /// <summary>Creates a public link like <see cref="CreatePublicLink"/>. The previous one stops working.</summary>
-    public Task<TeamResult<string>> ReplacePublicLink(
+    public Task<Result<string>> ReplacePublicLink(
         Guid user, Guid teamId, Guid assessment, int maxCandidates, CancellationToken cancel = default) =>
         authorizer.Write(
             user, teamId, TeamRight.Curate, context => IssuePublicLink(context, assessment, maxCandidates), cancel);
 
     /// <summary>Revokes the public link. Candidates who already signed up keep their personal links.</summary>
-    public Task<TeamOutcome> RevokePublicLink(
+    public Task<Result<Done>> RevokePublicLink(
         Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
         authorizer.Write(
             user,
@@ -135,7 +135,7 @@ public sealed class Assessments(TeamAuthorizer authorizer, QuestionSets sets)
             cancel);
 
     /// <summary>Publishes a set if necessary, and creates its assessment in the caller's transaction.</summary>
-    internal static async Task<TeamResult<Guid>> Add(TeamContext context, QuestionSets sets, FirstAssessment first)
+    internal static async Task<Result<Guid>> Add(TeamContext context, QuestionSets sets, FirstAssessment first)
     {
         await context.Lock();
         if (first.OpenTest is { } open)
@@ -145,13 +145,17 @@ public sealed class Assessments(TeamAuthorizer authorizer, QuestionSets sets)
 
         if (!first.Terms.AreValid)
         {
-            return TeamOutcome.InvalidTerms;
+            return new TeamRefusal.InvalidTerms();
         }
 
         if (first.SetId is not { } set)
         {
             var created = await sets.PublishNew(context, first.Set);
-            return created.Succeeded ? await Add(context, created.Value, version: 1, first.Terms) : created.Outcome;
+            return created switch
+            {
+                Refusal refusal => refusal,
+                Guid id => await Add(context, id, version: 1, first.Terms),
+            };
         }
 
         if (first.Version is { } version)
@@ -159,31 +163,29 @@ public sealed class Assessments(TeamAuthorizer authorizer, QuestionSets sets)
             return await Add(context, set, version, first.Terms);
         }
 
-        var published = await sets.EnsurePublished(context, set);
-        if (!published.Succeeded)
+        return await sets.EnsurePublished(context, set) switch
         {
-            return published.Outcome;
-        }
-
-        return await Add(context, set, published.Value, first.Terms);
+            Refusal refusal => refusal,
+            int published => await Add(context, set, published, first.Terms),
+        };
     }
 
     /// <summary>Creates an assessment in the caller's transaction.</summary>
-    internal static async Task<TeamResult<Guid>> Add(TeamContext context, Guid set, int version, AssessmentTerms terms)
+    internal static async Task<Result<Guid>> Add(TeamContext context, Guid set, int version, AssessmentTerms terms)
     {
         if (!terms.AreValid)
         {
-            return TeamOutcome.InvalidTerms;
+            return new TeamRefusal.InvalidTerms();
         }
 
         if (await QuestionSets.FindVersion(context, set, version, CancellationToken.None) is null)
         {
-            return TeamOutcome.NotFound;
+            return new Refusal.NotFound();
         }
 
         if (await context.Db.IsSetArchived(set))
         {
-            return TeamOutcome.SetArchived;
+            return new TeamRefusal.SetArchived();
         }
 
         var id = Guid.CreateVersion7(context.Now);
@@ -203,23 +205,23 @@ public sealed class Assessments(TeamAuthorizer authorizer, QuestionSets sets)
         return id;
     }
 
-    private static async Task<TeamOutcome> SaveTerms(TeamContext context, Guid assessment, AssessmentTerms terms)
+    private static async Task<Result<Done>> SaveTerms(TeamContext context, Guid assessment, AssessmentTerms terms)
     {
         var row = await context.QueryAssessment(assessment).SingleOrDefaultAsync();
         if (row is null)
         {
-            return TeamOutcome.NotFound;
+            return new Refusal.NotFound();
         }
 
         if (!terms.AreValid)
         {
-            return TeamOutcome.InvalidTerms;
+            return new TeamRefusal.InvalidTerms();
         }
 
         var invited = context.Db.Candidates.Where(candidate => candidate.AssessmentId == assessment);
         if (!terms.HasSameRules(row.Terms) && await invited.AnyAsync(candidate => candidate.SessionId != null))
         {
-            return TeamOutcome.RulesLocked;
+            return new TeamRefusal.RulesLocked();
         }
 
         await context.QueryAssessment(assessment).ExecuteUpdateAsync(rows => rows
@@ -233,29 +235,29 @@ public sealed class Assessments(TeamAuthorizer authorizer, QuestionSets sets)
                 context.Db, waiting, context.Now, invitation => invitation.Reschedule(), context);
         }
 
-        return TeamOutcome.Succeeded;
+        return new Done();
     }
 
-    private static async Task<TeamResult<string>> IssuePublicLink(
+    private static async Task<Result<string>> IssuePublicLink(
         TeamContext context, Guid assessment, int maxCandidates)
     {
         if (maxCandidates is < 1 or > MaxPublicCandidates)
         {
-            return TeamOutcome.InvalidCandidateLimit;
+            return new TeamRefusal.InvalidCandidateLimit(MaxPublicCandidates);
         }
 
         var target = await context.FindInvitationTarget(assessment);
-        if (!target.Succeeded)
+        if (target is Refusal refusal)
         {
-            return target.Outcome;
+            return refusal;
         }
 
         var key = LinkKey.Generate();
-        var outcome = await SetLink(context, assessment, LinkKey.Hash(key), maxCandidates);
-        return outcome == TeamOutcome.Succeeded ? key : outcome;
+        var result = await SetLink(context, assessment, LinkKey.Hash(key), maxCandidates);
+        return result.Map(_ => key);
     }
 
-    private static async Task<TeamOutcome> SetLink(
+    private static async Task<Result<Done>> SetLink(
         TeamContext context, Guid assessment, string? hash, int maxCandidates)
     {
         await context.Lock();
@@ -264,7 +266,7 @@ public sealed class Assessments(TeamAuthorizer authorizer, QuestionSets sets)
             .SetProperty(row => row.OpenMost, maxCandidates));
         if (updated == 0)
         {
-            return TeamOutcome.NotFound;
+            return new Refusal.NotFound();
         }
 
         // A restore replays these entries, and its backup may have the link on an earlier assessment.
@@ -273,7 +275,7 @@ public sealed class Assessments(TeamAuthorizer authorizer, QuestionSets sets)
             await context.WriteAuditEntry(TeamAction.ChangedPublicLink, id, $"{maxCandidates}");
         }
 
-        return TeamOutcome.Succeeded;
+        return new Done();
     }
 
     private static IQueryable<Assessment> SelectAssessments(InterviewDb db, IQueryable<AssessmentRow> rows) =>

@@ -30,12 +30,12 @@ public sealed class CandidateData(
     ILogger<CandidateData> log)
 {
     /// <summary>Deletes all of a person's records. A running attempt leaves no anonymous copy.</summary>
-    public Task<TeamOutcome> Delete(Guid user, Guid teamId, Guid candidate, CancellationToken cancel = default) =>
+    public Task<Result<Done>> Delete(Guid user, Guid teamId, Guid candidate, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
             if (!await context.QueryCandidate(candidate).AnyAsync())
             {
-                return TeamOutcome.NotFound;
+                return new Refusal.NotFound();
             }
 
             var records = await CandidateIdentity.ListRecords(context, candidate);
@@ -47,7 +47,7 @@ public sealed class CandidateData(
                 await context.WriteAuditEntry(TeamAction.DeletedCandidate, row.Id, details);
             }
 
-            return TeamOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     /// <summary>Deletes all candidates whose retention period has ended.</summary>

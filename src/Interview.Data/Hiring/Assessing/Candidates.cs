@@ -61,22 +61,22 @@ public sealed class Candidates(TeamAuthorizer authorizer)
 
     /// <summary>Replaces a candidate's link, and restarts their deadline.</summary>
     /// <returns>The secret part of the new link, which isn't stored.</returns>
-    public async Task<TeamResult<string>> Renew(
+    public async Task<Result<string>> Renew(
         Guid user, Guid teamId, Guid candidate, CancellationToken cancel = default)
     {
         var key = LinkKey.Generate();
-        var outcome = await Apply(user, teamId, candidate, invitation => invitation.Renew(key), cancel);
-        return outcome == TeamOutcome.Succeeded ? key : outcome;
+        var result = await Apply(user, teamId, candidate, invitation => invitation.Renew(key), cancel);
+        return result.Map(_ => key);
     }
 
     /// <summary>Withdraws the invitation of a candidate who hasn't started.</summary>
-    public Task<TeamOutcome> Withdraw(
+    public Task<Result<Done>> Withdraw(
         Guid user, Guid teamId, Guid candidate, CancellationToken cancel = default) =>
         Apply(user, teamId, candidate, invitation => invitation.Withdraw(), cancel);
 
     /// <summary>Changes the extra time and deadline of a candidate who hasn't started. Null keeps a value.</summary>
     /// <returns>The change, if the candidate has to be told it.</returns>
-    public Task<TeamResult<List<SavedInvitationChange>>> UpdateInvitation(
+    public Task<Result<List<SavedInvitationChange>>> UpdateInvitation(
         Guid user,
         Guid teamId,
         Guid candidate,
@@ -84,7 +84,7 @@ public sealed class Candidates(TeamAuthorizer authorizer)
         DateTimeOffset? deadline,
         InvitationChangeOptions options,
         CancellationToken cancel = default) =>
-        authorizer.Write<TeamResult<List<SavedInvitationChange>>>(user, teamId, TeamRight.Curate, async context =>
+        authorizer.Write<List<SavedInvitationChange>>(user, teamId, TeamRight.Curate, async context =>
         {
             await context.Lock();
             var invited = context.QueryCandidate(candidate);
@@ -92,24 +92,24 @@ public sealed class Candidates(TeamAuthorizer authorizer)
                 && deadline > context.Now
                 && await PromisedDeadlines.DoesAnyoneLoseTime(context, invited, deadline.Value))
             {
-                return TeamOutcome.ShortensDeadline;
+                return new TeamRefusal.ShortensDeadline();
             }
 
             return await InvitationChanges.Apply(context, invited, options.CanEmail, async () =>
             {
                 var result = await InvitationStore.Apply(
                     context, candidate, record => record.Update(extraMinutes, deadline));
-                return result.Outcome;
+                return result.Map(_ => new Done());
             });
         }, cancel);
 
     /// <summary>Adds time to a running attempt.</summary>
-    public Task<TeamOutcome> Extend(
+    public Task<Result<Done>> Extend(
         Guid user, Guid teamId, Guid candidate, int minutes, CancellationToken cancel = default) =>
         Apply(user, teamId, candidate, invitation => invitation.Extend(minutes), cancel);
 
     /// <summary>Lets a candidate continue a finished attempt for some minutes. Zero cancels an unused offer.</summary>
-    public Task<TeamOutcome> Reopen(
+    public Task<Result<Done>> Reopen(
         Guid user, Guid teamId, Guid candidate, int minutes, CancellationToken cancel = default) =>
         Apply(user, teamId, candidate, invitation => invitation.Reopen(minutes), cancel);
 
@@ -143,16 +143,16 @@ public sealed class Candidates(TeamAuthorizer authorizer)
         && NewCandidate.IsExternalId(person.ExternalId)
         && person.ExtraMinutes is >= 0 and <= MaxExtraMinutes;
 
-    private async Task<TeamOutcome> Apply(
+    private async Task<Result<Done>> Apply(
         Guid user,
         Guid teamId,
         Guid candidate,
-        Func<Invitation, TeamResult<Invitation>> command,
+        Func<Invitation, Result<Invitation>> command,
         CancellationToken cancel)
     {
         var result = await authorizer.Write(
             user, teamId, TeamRight.Curate, context => InvitationStore.Apply(context, candidate, command), cancel);
-        return result.Outcome;
+        return result.Map(_ => new Done());
     }
 
     private static async Task<List<Candidate>> LoadCandidates(

@@ -11,7 +11,7 @@ public sealed class DeletionRequests(ITransactionRunner transactions, TimeProvid
     /// <summary>Records a candidate's request to delete their data. The call is idempotent.</summary>
     /// <param name="key">The secret part of the candidate's link.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<TeamOutcome> Submit(string key, CancellationToken cancel = default) => transactions.Run(
+    public Task<Result<Done>> Submit(string key, CancellationToken cancel = default) => transactions.Run(
         async db =>
         {
             var now = time.GetNow();
@@ -19,7 +19,7 @@ public sealed class DeletionRequests(ITransactionRunner transactions, TimeProvid
                 db, db.QueryCandidateByLink(key), now, invitation => invitation.RequestDeletion());
 
             // A repeated request adds no audit entry, and notifies no one.
-            if (result.Value is { AuditEntries.IsEmpty: false } changed)
+            if (result is Invitation { AuditEntries.IsEmpty: false } changed)
             {
                 var candidate = changed.Row;
                 var assessment = await db.Assessments.SingleAsync(row => row.Id == candidate.AssessmentId);
@@ -28,7 +28,7 @@ public sealed class DeletionRequests(ITransactionRunner transactions, TimeProvid
                 await db.SaveChangesAsync();
             }
 
-            return result.Outcome;
+            return result.Map(_ => new Done());
         },
         cancel);
 

@@ -11,7 +11,7 @@ internal sealed partial record Invitation
     /// <summary>Starts the clock. Repeating it in the same browser changes nothing.</summary>
     /// <param name="browser">The visitor who starts.</param>
     /// <param name="extraMinutes">The extra time that they chose. If the team gave more, that applies.</param>
-    public TeamResult<Invitation> Start(Guid browser, int extraMinutes)
+    public Result<Invitation> Start(Guid browser, int extraMinutes)
     {
         if (Status == InvitationStatus.Withdrawn)
         {
@@ -20,17 +20,17 @@ internal sealed partial record Invitation
 
         if (Row.SessionId is not null)
         {
-            return Row.BrowserId == browser ? this : TeamOutcome.AlreadyStarted;
+            return Row.BrowserId == browser ? this : new TeamRefusal.AlreadyStarted();
         }
 
         if (!Terms.IsOpenAt(Now, Row.Deadline))
         {
-            return TeamOutcome.NotOpen;
+            return new TeamRefusal.NotOpen();
         }
 
         if (extraMinutes != 0 && !Terms.ListExtraMinutes().Contains(extraMinutes))
         {
-            return TeamOutcome.InvalidMinutes;
+            return new TeamRefusal.InvalidMinutes(Candidates.MaxExtraMinutes);
         }
 
         var extra = Math.Max(extraMinutes, Row.ExtraMinutes);
@@ -55,7 +55,7 @@ internal sealed partial record Invitation
     }
 
     /// <summary>Continues a running attempt in this browser, or restarts the clock of a reopened one.</summary>
-    public TeamResult<Invitation> Continue(Guid browser)
+    public Result<Invitation> Continue(Guid browser)
     {
         if (Status == InvitationStatus.Finished && Row.ReopenedMinutes is { } minutes)
         {
@@ -76,7 +76,7 @@ internal sealed partial record Invitation
     }
 
     /// <summary>Adds time to a running attempt.</summary>
-    public TeamResult<Invitation> Extend(int minutes)
+    public Result<Invitation> Extend(int minutes)
     {
         if (Status != InvitationStatus.Started)
         {
@@ -85,7 +85,7 @@ internal sealed partial record Invitation
 
         if (minutes is < 0 or > Candidates.MaxExtraMinutes)
         {
-            return TeamOutcome.InvalidMinutes;
+            return new TeamRefusal.InvalidMinutes(Candidates.MaxExtraMinutes);
         }
 
         if (minutes == 0)
@@ -100,7 +100,7 @@ internal sealed partial record Invitation
     }
 
     /// <summary>Offers more time on a finished attempt, from when the candidate continues. Zero cancels that.</summary>
-    public TeamResult<Invitation> Reopen(int minutes)
+    public Result<Invitation> Reopen(int minutes)
     {
         if (Status != InvitationStatus.Finished)
         {
@@ -109,12 +109,12 @@ internal sealed partial record Invitation
 
         if (Row.Decision != Decision.Open)
         {
-            return TeamOutcome.AlreadyDecided;
+            return new TeamRefusal.AlreadyDecided();
         }
 
         if (minutes is < 0 or > Candidates.MaxExtraMinutes)
         {
-            return TeamOutcome.InvalidMinutes;
+            return new TeamRefusal.InvalidMinutes(Candidates.MaxExtraMinutes);
         }
 
         var row = Row with { ReopenedMinutes = minutes == 0 ? null : minutes };

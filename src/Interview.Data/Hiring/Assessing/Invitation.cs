@@ -70,7 +70,7 @@ internal sealed partial record Invitation(
         };
 
     /// <summary>Replaces the link of a candidate who signs up again. Their deadline stays.</summary>
-    public TeamResult<Invitation> EnrollAgain(string key, Guid browser)
+    public Result<Invitation> EnrollAgain(string key, Guid browser)
     {
         if (Status == InvitationStatus.Withdrawn)
         {
@@ -79,18 +79,18 @@ internal sealed partial record Invitation(
 
         if (Row.BrowserId != browser)
         {
-            return TeamOutcome.NotFound;
+            return new Refusal.NotFound();
         }
 
         return ReplaceLink(LinkKey.Hash(key));
     }
 
     /// <summary>Replaces the link and restarts the deadline. It's how a team reverses a withdrawal.</summary>
-    public TeamResult<Invitation> Renew(string key)
+    public Result<Invitation> Renew(string key)
     {
         if (Row.Name is null)
         {
-            return TeamOutcome.DataDeleted;
+            return new TeamRefusal.DataDeleted();
         }
 
         return With(Row with { Deadline = Terms.RenewDeadline(Row.Deadline, Now) })
@@ -98,11 +98,11 @@ internal sealed partial record Invitation(
             .Audit(TeamAction.RenewedInvitation);
     }
 
-    public TeamResult<Invitation> Withdraw()
+    public Result<Invitation> Withdraw()
     {
         if (Row.SessionId is not null)
         {
-            return TeamOutcome.AlreadyStarted;
+            return new TeamRefusal.AlreadyStarted();
         }
 
         if (Row.KeyHash is null)
@@ -114,21 +114,21 @@ internal sealed partial record Invitation(
     }
 
     /// <summary>Changes the extra time and the deadline before the start. Null keeps a value.</summary>
-    public TeamResult<Invitation> Update(int? extraMinutes, DateTimeOffset? deadline)
+    public Result<Invitation> Update(int? extraMinutes, DateTimeOffset? deadline)
     {
         if (Row.SessionId is not null)
         {
-            return TeamOutcome.AlreadyStarted;
+            return new TeamRefusal.AlreadyStarted();
         }
 
         if (extraMinutes is < 0 or > Candidates.MaxExtraMinutes)
         {
-            return TeamOutcome.InvalidMinutes;
+            return new TeamRefusal.InvalidMinutes(Candidates.MaxExtraMinutes);
         }
 
         if (deadline is not null && !Terms.AllowsDeadline(deadline.Value, Now))
         {
-            return TeamOutcome.InvalidDeadline;
+            return new TeamRefusal.InvalidDeadline(Terms.ClosesAt);
         }
 
         return SetExtraTime(extraMinutes ?? Row.ExtraMinutes).SetDeadline(deadline?.ToUniversalTime() ?? Row.Deadline);
@@ -148,7 +148,7 @@ internal sealed partial record Invitation(
     /// <summary>Records the team's decision, which also cancels an unused offer to continue.</summary>
     public Invitation Decide(Decision decision, string reason)
     {
-        var withoutOffer = Reopen(minutes: 0).Value ?? this;
+        var withoutOffer = Reopen(minutes: 0) is Invitation canceled ? canceled : this;
         return withoutOffer.With(Row with { Decision = decision, ReopenedMinutes = null }).Audit(
             TeamAction.DecidedCandidate,
             new() { Detail = $"{decision}", Before = $"{Row.Decision}", After = $"{decision}", Reason = reason });
@@ -193,13 +193,13 @@ internal sealed partial record Invitation(
         return ReplaceLink(linkHash);
     }
 
-    private TeamOutcome RefuseForStatus() => Status switch
+    private TeamRefusal RefuseForStatus() => Status switch
     {
-        InvitationStatus.Withdrawn when Row.Name is null => TeamOutcome.DataDeleted,
-        InvitationStatus.Withdrawn => TeamOutcome.Withdrawn,
-        InvitationStatus.Started => TeamOutcome.StillRunning,
-        InvitationStatus.Finished => TeamOutcome.AlreadyFinished,
-        _ => TeamOutcome.NotStarted,
+        InvitationStatus.Withdrawn when Row.Name is null => new TeamRefusal.DataDeleted(),
+        InvitationStatus.Withdrawn => new TeamRefusal.Withdrawn(),
+        InvitationStatus.Started => new TeamRefusal.StillRunning(),
+        InvitationStatus.Finished => new TeamRefusal.AlreadyFinished(),
+        _ => new TeamRefusal.NotStarted(),
     };
 
     private Invitation ReplaceLink(string? hash) =>

@@ -22,8 +22,8 @@ internal static partial class InvitationStore
     }
 
     /// <summary>Runs a member's command on one of their team's invitations.</summary>
-    public static Task<TeamResult<Invitation>> Apply(
-        TeamContext member, Guid candidate, Func<Invitation, TeamResult<Invitation>> command) =>
+    public static Task<Result<Invitation>> Apply(
+        TeamContext member, Guid candidate, Func<Invitation, Result<Invitation>> command) =>
         Apply(member.Db, member.QueryCandidate(candidate), member.Now, command, member);
 
     /// <summary>Runs a command on every invitation that a query finds.</summary>
@@ -32,19 +32,19 @@ internal static partial class InvitationStore
     /// <param name="command">Returns the next state, or a refusal.</param>
     /// <param name="member">The member who acts, or null if the candidate or the app does.</param>
     /// <returns>The result for the last invitation.</returns>
-    public static async Task<TeamResult<Invitation>> Apply(
+    public static async Task<Result<Invitation>> Apply(
         InterviewDb db,
         IQueryable<CandidateRow> rows,
         DateTimeOffset now,
-        Func<Invitation, TeamResult<Invitation>> command,
+        Func<Invitation, Result<Invitation>> command,
         TeamContext? member = null)
     {
-        TeamResult<Invitation> result = TeamOutcome.NotFound;
+        Result<Invitation> result = new Refusal.NotFound();
         var changes = new List<(Invitation Before, CandidateRow After)>();
         foreach (var (team, before) in await LoadForUpdate(db, rows, now))
         {
             result = command(before);
-            if (result.Value is { } after)
+            if (result is Invitation after)
             {
                 var row = after.Row with { PublishedStatus = GetStatusToPublish(before, after) };
 

@@ -60,7 +60,7 @@ public sealed class BlindGrading(
     /// <summary>Saves or updates a member's grade for one answer, unless it needs no more grades.</summary>
     /// <param name="user">The member, who becomes one of the assessment's graders.</param>
     /// <param name="attempt">The attempt ID from <see cref="BlindAnswer"/>.</param>
-    public Task<TeamOutcome> SaveGrade(
+    public Task<Result<Done>> SaveGrade(
         Guid user,
         Guid teamId,
         Guid assessment,
@@ -72,7 +72,7 @@ public sealed class BlindGrading(
             var row = await context.QueryAssessment(assessment).SingleOrDefaultAsync();
             if (row is null)
             {
-                return TeamOutcome.NotFound;
+                return new Refusal.NotFound();
             }
 
             // If two members submit the last grade concurrently, the lock lets the second see that it isn't needed.
@@ -80,22 +80,22 @@ public sealed class BlindGrading(
             if (await gradedAttempts.Load(
                 context.Db, row, attempt, context.Now, CancellationToken.None) is not [var graded])
             {
-                return TeamOutcome.GradeNotNeeded;
+                return new TeamRefusal.GradeNotNeeded();
             }
 
             var answer = ListGradable(graded, user).FirstOrDefault(item => item.Index == grade.Index);
             if (answer is null)
             {
-                return TeamOutcome.GradeNotNeeded;
+                return new TeamRefusal.GradeNotNeeded();
             }
 
             if (!grade.IsValidFor(answer))
             {
-                return TeamOutcome.InvalidGrades;
+                return new TeamRefusal.InvalidGrades();
             }
 
             await GradeStore.Save(context, graded, grade);
-            return TeamOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     private static IEnumerable<AttemptItem> ListGradable(GradedAttempt graded, Guid member) =>

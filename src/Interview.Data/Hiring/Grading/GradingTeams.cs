@@ -26,7 +26,7 @@ public sealed class GradingTeams(TeamAuthorizer authorizer, WrittenAnswers writt
     /// <summary>
     /// Adds or removes a grader. Any eligible member can add another, but can remove only themselves.
     /// </summary>
-    public Task<TeamOutcome> SetGrader(
+    public Task<Result<Done>> SetGrader(
         Guid user,
         Guid teamId,
         Guid assessment,
@@ -40,22 +40,22 @@ public sealed class GradingTeams(TeamAuthorizer authorizer, WrittenAnswers writt
                 || !await context.QueryAssessment(assessment).AnyAsync()
                 || !await Graders.QueryEligible(context.Db, assessment).AnyAsync(member => member.UserId == grader))
             {
-                return TeamOutcome.NotFound;
+                return new Refusal.NotFound();
             }
 
             if (!await Graders.TrySetGrader(context.Db, assessment, grader, isWanted))
             {
-                return TeamOutcome.Succeeded;
+                return new Done();
             }
 
             await TeamNotifications.NotifyGradesDue(context, assessment, [grader]);
             var addition = grader == user ? TeamAction.StartedMarking : TeamAction.AskedMarker;
             await context.WriteAuditEntry(isWanted ? addition : TeamAction.StoppedMarking, assessment);
-            return TeamOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     /// <summary>Sets whether one grade per answer is enough. Existing grades still count.</summary>
-    public Task<TeamOutcome> SetOneReviewer(
+    public Task<Result<Done>> SetOneReviewer(
         Guid user, Guid teamId, Guid assessment, bool isWanted, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
@@ -64,13 +64,13 @@ public sealed class GradingTeams(TeamAuthorizer authorizer, WrittenAnswers writt
             if (updated == 0)
             {
                 var exists = await context.QueryAssessment(assessment).AnyAsync();
-                return exists ? TeamOutcome.Succeeded : TeamOutcome.NotFound;
+                return exists ? new Done() : new Refusal.NotFound();
             }
 
             await FinalResultPublisher.FlagAssessment(context, assessment);
             var details = new AuditDetails { Before = isWanted ? "2" : "1", After = isWanted ? "1" : "2" };
             await context.WriteAuditEntry(TeamAction.SetReviewers, assessment, details);
-            return TeamOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     /// <summary>

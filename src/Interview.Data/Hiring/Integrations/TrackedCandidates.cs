@@ -12,7 +12,7 @@ public sealed class TrackedCandidates(TeamAuthorizer authorizer)
     /// <remarks>Manually sent invitations also match, so that no one gets a second attempt by accident.</remarks>
     public Task<Tracking?> Link(
         Guid user, Guid teamId, Guid assessment, Application application, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Curate, async context =>
+        authorizer.WriteOrNull(user, teamId, TeamRight.Curate, async context =>
         {
             if (!await context.QueryAssessment(assessment).AnyAsync())
             {
@@ -57,11 +57,11 @@ public sealed class TrackedCandidates(TeamAuthorizer authorizer)
             .SingleOrDefaultAsync(cancel), cancel);
 
     /// <summary>Stops sending a candidate's updates to the applicant tracking system.</summary>
-    public Task<TeamOutcome> Unlink(Guid user, Guid teamId, Guid candidate, CancellationToken cancel = default) =>
+    public Task<Result<Done>> Unlink(Guid user, Guid teamId, Guid candidate, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
             var updated = await InvitationStore.ClearTracker(context.QueryCandidate(candidate));
-            return updated == 1 ? TeamOutcome.Succeeded : TeamOutcome.NotFound;
+            return updated == 1 ? new Done() : new Refusal.NotFound();
         }, cancel);
 
     private static async Task<Tracking> LinkApplication(

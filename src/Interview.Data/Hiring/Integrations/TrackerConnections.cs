@@ -24,7 +24,7 @@ public sealed class TrackerConnections(
     /// </param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>The API key for the system's incoming calls, which is returned only once.</returns>
-    public Task<TeamResult<string>> Connect(
+    public Task<Result<string>> Connect(
         Guid user,
         Guid teamId,
         Tracker tracker,
@@ -34,11 +34,11 @@ public sealed class TrackerConnections(
     {
         var key = ApiKeys.Generate();
         var encrypted = _protector.Protect(secret ?? key);
-        return authorizer.Write<TeamResult<string>>(user, teamId, TeamRight.Manage, async context =>
+        return authorizer.Write<string>(user, teamId, TeamRight.Manage, async context =>
         {
             if (!Enum.IsDefined(tracker))
             {
-                return TeamOutcome.InvalidChoice;
+                return new TeamRefusal.InvalidChoice();
             }
 
             return await ReplaceConnection(context, tracker, address, key, encrypted);
@@ -100,16 +100,16 @@ public sealed class TrackerConnections(
         }
     }
 
-    private static async Task<TeamResult<string>> ReplaceConnection(
+    private static async Task<Result<string>> ReplaceConnection(
         TeamContext context, Tracker tracker, string address, string key, string encryptedSecret)
     {
         await context.Lock();
         var previous = await WebhookEndpoints.QueryWithTrackers(context)
             .SingleOrDefaultAsync(row => row.Tracker == tracker);
         var added = await ApiKeys.Add(context, $"{tracker}", Scopes, key);
-        if (added is not { Succeeded: true, Value: var id })
+        if (added is not Guid id)
         {
-            return added.Outcome;
+            return added.Refusal!;
         }
 
         context.Db.Webhooks.Add(new WebhookRow

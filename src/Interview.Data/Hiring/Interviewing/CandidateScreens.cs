@@ -20,7 +20,7 @@ public sealed class CandidateScreens(
     private static readonly TimeSpan GracePeriod = TimeSpan.FromMinutes(1);
 
     /// <summary>Shows a question, or none, and starts the clock if it isn't running or should restart.</summary>
-    public Task<TeamOutcome> Show(
+    public Task<Result<Done>> Show(
         Guid user, Guid teamId, Guid interview, ScreenChange change, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Read, context =>
             LiveInterviewControls.Change(context, interview, async found =>
@@ -32,11 +32,11 @@ public sealed class CandidateScreens(
                     .SetProperty(row => row.ShownIndex, change.Index)
                     .SetProperty(row => row.ShowsWidget, change.ShowsWidget)
                     .SetProperty(row => row.PlaysRun, change.PlaysRun));
-                return TeamOutcome.Succeeded;
+                return new Done();
             }), cancel);
 
     /// <summary>Shows or hides the whiteboard. Hiding it keeps the drawing.</summary>
-    public Task<TeamOutcome> ShowBoard(
+    public Task<Result<Done>> ShowBoard(
         Guid user, Guid teamId, Guid interview, bool isShown, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Read, context =>
             LiveInterviewControls.Change(context, interview, async found =>
@@ -50,7 +50,7 @@ public sealed class CandidateScreens(
                     await context.Db.SaveChangesAsync();
                 }
 
-                return TeamOutcome.Succeeded;
+                return new Done();
             }), cancel);
 
     /// <summary>Returns an interview's screen, with the drawing even if the whiteboard is hidden.</summary>

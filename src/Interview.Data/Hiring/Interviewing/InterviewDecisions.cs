@@ -12,7 +12,7 @@ public sealed class InterviewDecisions(TeamAuthorizer authorizer, WrittenAnswers
 {
     /// <summary>Records or reopens the decision on all of the interviews, or on none if one is refused.</summary>
     /// <remarks>They don't have to be finished: a candidate may not show up, or a colleague may be away.</remarks>
-    public Task<TeamOutcome> Decide(
+    public Task<Result<Done>> Decide(
         Guid user,
         Guid teamId,
         IReadOnlyCollection<Guid> interviewIds,
@@ -98,7 +98,7 @@ public sealed class InterviewDecisions(TeamAuthorizer authorizer, WrittenAnswers
         await DecisionEvents.PublishForInterviews(context, interviews.ConvertAll(interview => interview.Id), decision);
     }
 
-    internal async Task<TeamOutcome> SaveAll(
+    internal async Task<Result<Done>> SaveAll(
         TeamContext context, IReadOnlyCollection<Guid> interviewIds, Decision decision, string reason)
     {
         var ids = interviewIds.Distinct().ToList();
@@ -109,43 +109,43 @@ public sealed class InterviewDecisions(TeamAuthorizer authorizer, WrittenAnswers
 
         await context.Lock();
         var interviews = await LoadDecidable(context, ids);
-        if (interviews.Value is { } rows)
+        if (interviews is List<LiveInterviewRow> rows)
         {
             await Save(context, rows, decision, reason.Trim());
         }
 
-        return interviews.Outcome;
+        return interviews.Map(_ => new Done());
     }
 
     /// <summary>Loads interviews, or says why the member can't decide on one of them.</summary>
-    internal async Task<TeamResult<List<LiveInterviewRow>>> LoadDecidable(TeamContext context, List<Guid> ids)
+    internal async Task<Result<List<LiveInterviewRow>>> LoadDecidable(TeamContext context, List<Guid> ids)
     {
         var query = context.QueryInterviews().Where(row => ids.Contains(row.Id));
         var rows = await query.OrderBy(row => row.Id).ToListAsync();
         if (rows.Count != ids.Count)
         {
-            return TeamOutcome.NotFound;
+            return new Refusal.NotFound();
         }
 
         if (rows.Exists(row => row.CanceledAt is not null))
         {
-            return TeamOutcome.InterviewCanceled;
+            return new TeamRefusal.InterviewCanceled();
         }
 
         var candidates = QueryCandidates(context, query);
         if (await candidates.AnyAsync(row => row.Name == null))
         {
-            return TeamOutcome.DataDeleted;
+            return new TeamRefusal.DataDeleted();
         }
 
         var unscored = await LiveInterviewPanels.ListUnscoredCandidates(context, CancellationToken.None);
         if (rows.Exists(row => unscored.Contains(row.CandidateId)))
         {
-            return TeamOutcome.ScorecardRequired;
+            return new TeamRefusal.ScorecardRequired();
         }
 
         var ungraded = await written.ListBlindCandidates(context, candidates, CancellationToken.None);
-        return ungraded.Count > 0 ? TeamOutcome.GradesRequired : rows;
+        return ungraded.Count > 0 ? new TeamRefusal.GradesRequired() : rows;
     }
 
     /// <summary>Leaves out the interviews of those whom the member still has to grade or score.</summary>

@@ -9,12 +9,12 @@ namespace Interview.Data.Hiring.Interviewing;
 public sealed class LiveInterviewControls(TeamAuthorizer authorizer)
 {
     /// <summary>Clears the candidate's screen, and tells them that the interview is over.</summary>
-    public Task<TeamOutcome> End(Guid user, Guid teamId, Guid interview, CancellationToken cancel = default) =>
+    public Task<Result<Done>> End(Guid user, Guid teamId, Guid interview, CancellationToken cancel = default) =>
         authorizer.Write(
             user, teamId, TeamRight.Read, context => Change(context, interview, row => End(context, row)), cancel);
 
     /// <summary>Cancels an interview for good. Submitted scorecards stay, and the others are no longer due.</summary>
-    public Task<TeamOutcome> Cancel(Guid user, Guid teamId, Guid interview, CancellationToken cancel = default) =>
+    public Task<Result<Done>> Cancel(Guid user, Guid teamId, Guid interview, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Review, context => Change(context, interview, async row =>
         {
             var records = await CandidateIdentity.ListRecords(context, row.CandidateId);
@@ -22,22 +22,22 @@ public sealed class LiveInterviewControls(TeamAuthorizer authorizer)
                 Query(context, row)
                     .ExecuteUpdateAsync(rows => rows.SetProperty(other => other.CanceledAt, context.Now)));
             await context.WriteAuditEntry(TeamAction.CanceledInterview, row.CandidateId);
-            return TeamOutcome.Succeeded;
+            return new Done();
         }), cancel);
 
     /// <summary>Gives the candidate a new link. The old one stops working.</summary>
-    public Task<TeamOutcome> ReplaceLink(
+    public Task<Result<Done>> ReplaceLink(
         Guid user, Guid teamId, Guid interview, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Review, context => Change(context, interview, async row =>
         {
             var key = LinkKey.Generate();
             await Query(context, row).ExecuteUpdateAsync(rows => rows.SetProperty(other => other.Key, key));
             await context.WriteAuditEntry(TeamAction.ReplacedInterviewLink, row.CandidateId);
-            return TeamOutcome.Succeeded;
+            return new Done();
         }), cancel);
 
     /// <summary>Sets the interviewers. Members who have submitted a scorecard always stay on the panel.</summary>
-    public Task<TeamOutcome> SetPanel(
+    public Task<Result<Done>> SetPanel(
         Guid user, Guid teamId, Guid interview, IReadOnlyList<Guid> panel, CancellationToken cancel = default) =>
         authorizer.Write(
             user,
@@ -47,25 +47,25 @@ public sealed class LiveInterviewControls(TeamAuthorizer authorizer)
             cancel);
 
     /// <summary>Runs a change if the member can control the interview, and it wasn't canceled.</summary>
-    internal static async Task<TeamOutcome> Change(
-        TeamContext context, Guid interview, Func<LiveInterviewRow, Task<TeamOutcome>> change)
+    internal static async Task<Result<Done>> Change(
+        TeamContext context, Guid interview, Func<LiveInterviewRow, Task<Result<Done>>> change)
     {
         await context.Lock();
         var found = await LiveInterviewPanels.QueryControlled(context).SingleOrDefaultAsync(row => row.Id == interview);
         if (found is null)
         {
-            return TeamOutcome.NotFound;
+            return new Refusal.NotFound();
         }
 
         if (found.CanceledAt is not null)
         {
-            return TeamOutcome.InterviewCanceled;
+            return new TeamRefusal.InterviewCanceled();
         }
 
         return await change(found);
     }
 
-    internal static async Task<TeamOutcome> End(TeamContext context, LiveInterviewRow interview)
+    internal static async Task<Result<Done>> End(TeamContext context, LiveInterviewRow interview)
     {
         if (interview.EndedAt is null)
         {
@@ -74,13 +74,13 @@ public sealed class LiveInterviewControls(TeamAuthorizer authorizer)
             await context.WriteAuditEntry(TeamAction.EndedInterview, interview.CandidateId);
         }
 
-        return TeamOutcome.Succeeded;
+        return new Done();
     }
 
     internal static IQueryable<LiveInterviewRow> Query(TeamContext context, LiveInterviewRow interview) =>
         context.Db.LiveInterviews.Where(row => row.Id == interview.Id);
 
-    private static async Task<TeamOutcome> SetPanel(TeamContext context, LiveInterviewRow interview, List<Guid> chosen)
+    private static async Task<Result<Done>> SetPanel(TeamContext context, LiveInterviewRow interview, List<Guid> chosen)
     {
         var submitters = await context.Db.Scorecards
             .Where(card => card.InterviewId == interview.Id)
@@ -89,14 +89,14 @@ public sealed class LiveInterviewControls(TeamAuthorizer authorizer)
         var after = submitters.Union(chosen).ToList();
         if (after.Count == 0 || !await LiveInterviewPanels.AreAllMembers(context, chosen))
         {
-            return TeamOutcome.InvalidPanel;
+            return new TeamRefusal.InvalidPanel();
         }
 
         var rows = context.Db.PanelMembers.Where(row => row.InterviewId == interview.Id);
         var before = await rows.Select(row => row.MemberId).ToListAsync();
         if (before.ToHashSet().SetEquals(after))
         {
-            return TeamOutcome.Succeeded;
+            return new Done();
         }
 
         var added = after.Except(before).ToList();
@@ -106,6 +106,6 @@ public sealed class LiveInterviewControls(TeamAuthorizer authorizer)
         // The log outlives accounts, so it has counts instead of addresses.
         var detail = $"{added.Count} added, {before.Except(after).Count()} removed";
         await context.WriteAuditEntry(TeamAction.ChangedPanel, interview.CandidateId, detail);
-        return TeamOutcome.Succeeded;
+        return new Done();
     }
 }

@@ -18,14 +18,14 @@ public sealed class LiveInterviewKits(
     IQuestionSource bank)
 {
     /// <summary>Returns the questions that the member's next interview would ask.</summary>
-    public Task<TeamResult<LiveInterviewKit>> GetForSet(
+    public Task<Result<LiveInterviewKit>> GetForSet(
         Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
-        authorizer.Read<TeamResult<LiveInterviewKit>>(user, teamId, TeamRight.Read, async context =>
+        authorizer.ReadResult<LiveInterviewKit>(user, teamId, TeamRight.Read, async context =>
         {
             var row = await QuestionSets.QuerySet(context, set).SingleOrDefaultAsync(cancel);
             if (row is null)
             {
-                return TeamOutcome.NotFound;
+                return new Refusal.NotFound();
             }
 
             if (!await CanPublish(context) && await FindLatestVersion(context, set) is { } version)
@@ -35,7 +35,7 @@ public sealed class LiveInterviewKits(
 
             if (await sets.BuildSnapshot(context, set, cancel) is not { Faults.IsEmpty: true } draft)
             {
-                return TeamOutcome.SetHasErrors;
+                return new TeamRefusal.SetHasErrors();
             }
 
             return Draw(row, draft.Set, draft.Questions);
@@ -72,7 +72,7 @@ public sealed class LiveInterviewKits(
         }, cancel);
 
     /// <summary>Publishes the draft if the member can, and otherwise returns the latest published version.</summary>
-    internal async Task<TeamResult<int>> EnsureVersion(TeamContext context, Guid set)
+    internal async Task<Result<int>> EnsureVersion(TeamContext context, Guid set)
     {
         if (await CanPublish(context))
         {
@@ -80,7 +80,7 @@ public sealed class LiveInterviewKits(
         }
 
         var version = await FindLatestVersion(context, set);
-        return version is null ? TeamOutcome.SetNotPublished : version.Value;
+        return version is null ? new TeamRefusal.SetNotPublished() : version.Value;
     }
 
     internal async Task<LiveInterviewKit> Draw(TeamContext context, QuestionSetRow set, int version)

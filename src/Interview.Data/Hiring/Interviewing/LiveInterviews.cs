@@ -23,17 +23,17 @@ public sealed class LiveInterviews(
 
     /// <summary>Sets up an interview. A person has one for each set, unless that was canceled.</summary>
     /// <returns>Its ID.</returns>
-    public async Task<TeamResult<Guid>> Start(
+    public async Task<Result<Guid>> Start(
         Guid user, Guid teamId, Guid set, NewLiveInterview request, CancellationToken cancel = default)
     {
         await sets.PreloadQuestions(user, teamId, cancel);
-        return await authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Review, async context =>
+        return await authorizer.Write<Guid>(user, teamId, TeamRight.Review, async context =>
         {
             await context.Lock();
             var setRow = await QuestionSets.QuerySet(context, set).SingleOrDefaultAsync();
             if (setRow is null)
             {
-                return TeamOutcome.NotFound;
+                return new Refusal.NotFound();
             }
 
             if (await FindRefusal(context, request) is { } refusal)
@@ -48,13 +48,13 @@ public sealed class LiveInterviews(
                 records = await CandidateIdentity.ListRecords(context, candidate);
                 if (await IsAnotherPersonsAddress(context, request.Email, records))
                 {
-                    return TeamOutcome.InvalidPerson;
+                    return new TeamRefusal.InvalidPerson();
                 }
             }
 
             if (await IsInterviewed(context, set, records))
             {
-                return TeamOutcome.AlreadyInterviewed;
+                return new TeamRefusal.AlreadyInterviewed();
             }
 
             return await Add(context, setRow, request, records);
@@ -66,7 +66,7 @@ public sealed class LiveInterviews(
     /// </summary>
     /// <param name="request">Its candidate is the test's record.</param>
     /// <returns>Its ID.</returns>
-    public async Task<TeamResult<Guid>> StartAboutTest(
+    public async Task<Result<Guid>> StartAboutTest(
         Guid user, Guid teamId, NewLiveInterview request, CancellationToken cancel = default)
     {
         // Picking runs simulations, which is too slow for the transaction.
@@ -75,12 +75,12 @@ public sealed class LiveInterviews(
             await context.QueryCandidate(id).SingleOrDefaultAsync(cancel) is { } record
                 ? await answers.Pick(context, record, cancel)
                 : null, cancel);
-        return await authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Review, async context =>
+        return await authorizer.Write<Guid>(user, teamId, TeamRight.Review, async context =>
         {
             await context.Lock();
             if (items is null or [])
             {
-                return TeamOutcome.NotFound;
+                return new Refusal.NotFound();
             }
 
             if (await FindRefusal(context, request) is { } refusal)
@@ -93,7 +93,7 @@ public sealed class LiveInterviews(
                     row => context.Db.Candidates.Any(record => record.Id == id && record.AssessmentId == row.Id));
             if (await IsInterviewed(context, test.SetId, await CandidateIdentity.ListRecords(context, id)))
             {
-                return TeamOutcome.AlreadyInterviewed;
+                return new TeamRefusal.AlreadyInterviewed();
             }
 
             return await Insert(context, id, (test.SetId, test.Version), items, request);
@@ -109,7 +109,7 @@ public sealed class LiveInterviews(
             .SingleOrDefaultAsync(cancel), cancel);
 
     /// <summary>Changes when an interview-only assessment's candidates are deleted.</summary>
-    public Task<TeamOutcome> SetDeletionDate(
+    public Task<Result<Done>> SetDeletionDate(
         Guid user, Guid teamId, Guid records, DateTimeOffset date, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
@@ -117,19 +117,19 @@ public sealed class LiveInterviews(
             var assessment = await query.SingleOrDefaultAsync();
             if (assessment is null)
             {
-                return TeamOutcome.NotFound;
+                return new Refusal.NotFound();
             }
 
             var before = assessment.Terms;
             if (date <= context.Now || date <= before.ClosesAt)
             {
-                return TeamOutcome.InvalidTerms;
+                return new TeamRefusal.InvalidTerms();
             }
 
             var terms = before with { KeepUntil = date };
             await query.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Terms, terms));
             await context.WriteAuditEntry(TeamAction.ChangedAssessment, records, TermsDiff.Compare(before, terms));
-            return TeamOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     private static IQueryable<AssessmentRow> QueryInterviewOnly(TeamContext context) =>
@@ -243,57 +243,57 @@ public sealed class LiveInterviews(
         context.Db.LiveInterviews.AnyAsync(
             row => row.SetId == set && row.CanceledAt == null && records.Contains(row.CandidateId));
 
-    private async Task<TeamOutcome?> FindRefusal(TeamContext context, NewLiveInterview request)
+    private async Task<Refusal?> FindRefusal(TeamContext context, NewLiveInterview request)
     {
         if (request.Candidate is { } candidate)
         {
             if (!await context.QueryCandidate(candidate).AnyAsync(row => row.Name != null && !row.IsColleague))
             {
-                return TeamOutcome.NotFound;
+                return new Refusal.NotFound();
             }
         }
         else if (!Candidates.IsValid(new NewCandidate(request.Name, Email: "")))
         {
-            return TeamOutcome.InvalidCandidateName;
+            return new TeamRefusal.InvalidCandidateName();
         }
 
         if (!string.IsNullOrWhiteSpace(request.Email) && !CandidateAddresses.IsValid(request.Email))
         {
-            return TeamOutcome.InvalidPerson;
+            return new TeamRefusal.InvalidPerson();
         }
 
         if (request.Panel.Count == 0
             || !await LiveInterviewPanels.AreAllMembers(context, [.. request.Panel.Distinct()]))
         {
-            return TeamOutcome.InvalidPanel;
+            return new TeamRefusal.InvalidPanel();
         }
 
         if (request.Mock is { } mock && kits.ListStages(mock).Count == 0)
         {
-            return TeamOutcome.InvalidChoice;
+            return new TeamRefusal.InvalidChoice();
         }
 
         return null;
     }
 
-    private async Task<TeamResult<Guid>> Add(
+    private async Task<Result<Guid>> Add(
         TeamContext context, QuestionSetRow set, NewLiveInterview request, List<Guid> records)
     {
         if (set.IsArchived)
         {
-            return TeamOutcome.SetArchived;
+            return new TeamRefusal.SetArchived();
         }
 
-        var version = await kits.EnsureVersion(context, set.Id);
-        if (!version.Succeeded)
+        var published = await kits.EnsureVersion(context, set.Id);
+        if (published is not int version)
         {
-            return version.Outcome;
+            return published.Refusal!;
         }
 
-        var kit = await kits.Draw(context, set, version.Value);
-        var record = await FindOrAddRecord(context, set, version.Value, request, records);
+        var kit = await kits.Draw(context, set, version);
+        var record = await FindOrAddRecord(context, set, version, request, records);
         return await Insert(
-            context, record, (set.Id, version.Value), [.. kit.Questions.Select(entry => entry.Item)], request);
+            context, record, (set.Id, version), [.. kit.Questions.Select(entry => entry.Item)], request);
     }
 
     private async Task<Guid> Insert(

@@ -31,24 +31,24 @@ public sealed class Scorecards(TeamAuthorizer authorizer, WrittenAnswers written
         }, cancel);
 
     /// <summary>Submits or amends an interviewer's scorecard. The panel's last scorecard ends the interview.</summary>
-    public Task<TeamOutcome> Submit(
+    public Task<Result<Done>> Submit(
         Guid user, Guid teamId, Guid interview, Scorecard scorecard, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Read, context =>
             LiveInterviewControls.Change(context, interview, row => Submit(context, row, scorecard)), cancel);
 
-    private static async Task<TeamOutcome> Submit(TeamContext context, LiveInterviewRow interview, Scorecard scorecard)
+    private static async Task<Result<Done>> Submit(TeamContext context, LiveInterviewRow interview, Scorecard scorecard)
     {
         var query = context.Db.Scorecards.Where(row => row.InterviewId == interview.Id && row.MemberId == context.User);
         var stored = await query.SingleOrDefaultAsync();
         if (stored is null && !await LiveInterviewPanels.Includes(context, interview.Id))
         {
-            return TeamOutcome.NotOnPanel;
+            return new TeamRefusal.NotOnPanel();
         }
 
         var storedVersion = stored is null ? 0 : stored.AmendmentCount + 1;
         if (scorecard.Version != storedVersion)
         {
-            return TeamOutcome.EditConflict;
+            return new TeamRefusal.EditConflict();
         }
 
         if (FindRefusal(scorecard, interview) is { } refusal)
@@ -59,13 +59,13 @@ public sealed class Scorecards(TeamAuthorizer authorizer, WrittenAnswers written
         if (stored is not null)
         {
             await Amend(context, query, stored, scorecard, interview.CandidateId);
-            return TeamOutcome.Succeeded;
+            return new Done();
         }
 
         return await Add(context, interview, scorecard);
     }
 
-    private static async Task<TeamOutcome> Add(TeamContext context, LiveInterviewRow interview, Scorecard scorecard)
+    private static async Task<Result<Done>> Add(TeamContext context, LiveInterviewRow interview, Scorecard scorecard)
     {
         context.Db.Scorecards.Add(new ScorecardRow
         {
@@ -81,7 +81,7 @@ public sealed class Scorecards(TeamAuthorizer authorizer, WrittenAnswers written
             return await LiveInterviewControls.End(context, interview);
         }
 
-        return TeamOutcome.Succeeded;
+        return new Done();
     }
 
     private static async Task Amend(
@@ -105,18 +105,18 @@ public sealed class Scorecards(TeamAuthorizer authorizer, WrittenAnswers written
         await context.WriteAuditEntry(TeamAction.AmendedScorecard, candidate);
     }
 
-    private static TeamOutcome? FindRefusal(Scorecard scorecard, LiveInterviewRow interview)
+    private static Refusal? FindRefusal(Scorecard scorecard, LiveInterviewRow interview)
     {
         var texts = scorecard.Answers.Select(answer => answer.Notes).Append(scorecard.Summary);
         if (texts.Any(text => text.Length > MaxNotesLength))
         {
-            return TeamOutcome.NotesTooLong;
+            return new TeamRefusal.NotesTooLong(MaxNotesLength);
         }
 
         var items = LiveInterviewItem.Deserialize(interview.Items);
         var isValid = Enum.IsDefined(scorecard.Recommendation) && scorecard.Answers.Length == items.Length
             && scorecard.Answers.Zip(items).All(pair => pair.First.IsValidFor(pair.Second));
-        return isValid ? null : TeamOutcome.InvalidChoice;
+        return isValid ? null : new TeamRefusal.InvalidChoice();
     }
 
     private async Task<List<LiveInterview>> Load(

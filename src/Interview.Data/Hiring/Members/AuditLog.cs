@@ -34,17 +34,17 @@ public sealed class AuditLog(TeamAuthorizer authorizer)
     public async Task<IReadOnlyList<AuditEntry>?> Export(
         Guid user, Guid teamId, Guid? assessment, CancellationToken cancel = default)
     {
-        var outcome = await authorizer.Write(user, teamId, TeamRight.Manage, async context =>
+        var result = await authorizer.Write(user, teamId, TeamRight.Manage, async context =>
         {
             if (assessment is { } id && !await context.QueryAssessment(id).AnyAsync())
             {
-                return TeamOutcome.NotFound;
+                return new Refusal.NotFound();
             }
 
             await context.WriteAuditEntry(TeamAction.Downloaded, assessment ?? teamId, $"{Download.Log}");
-            return TeamOutcome.Succeeded;
+            return new Done();
         }, cancel);
-        if (outcome != TeamOutcome.Succeeded)
+        if (result is not Done)
         {
             return null;
         }
@@ -54,7 +54,7 @@ public sealed class AuditLog(TeamAuthorizer authorizer)
     }
 
     /// <summary>Logs that a member downloaded the team's scorecards, an assessment's data, or a question set.</summary>
-    public Task<TeamOutcome> RecordDownload(
+    public Task<Result<Done>> RecordDownload(
         Guid user, Guid teamId, Guid subject, Download download, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Read, async context =>
         {
@@ -63,11 +63,11 @@ public sealed class AuditLog(TeamAuthorizer authorizer)
                 || await context.QuerySets().AnyAsync(row => row.Id == subject);
             if (!canSeeSubject)
             {
-                return TeamOutcome.NotFound;
+                return new Refusal.NotFound();
             }
 
             await context.WriteAuditEntry(TeamAction.Downloaded, subject, $"{download}");
-            return TeamOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     /// <summary>Deletes what members wrote about a candidate, since it may name them. The entries remain.</summary>

@@ -44,21 +44,21 @@ public sealed class JoinRules(ITransactionRunner transactions, TimeProvider time
     /// <param name="company">One of <see cref="ListEligibleCompanies"/>.</param>
     /// <param name="role">The role for new members, which can't be owner.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<TeamOutcome> Set(
+    public Task<Result<Done>> Set(
         Guid user, Guid teamId, CompanySignIn company, TeamRole role, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Manage, async context =>
         {
             var (provider, domain) = company;
             if (!Enum.IsDefined(role) || role == TeamRole.Owner)
             {
-                return TeamOutcome.InvalidChoice;
+                return new TeamRefusal.InvalidChoice();
             }
 
             var isVerified = await context.Db.SignIns.AnyAsync(
                 row => row.AccountId == user && row.Provider == provider && row.Domain == domain);
             if (!isVerified)
             {
-                return TeamOutcome.UnverifiedDomain;
+                return new TeamRefusal.UnverifiedDomain();
             }
 
             await context.Lock();
@@ -76,11 +76,11 @@ public sealed class JoinRules(ITransactionRunner transactions, TimeProvider time
             };
             context.Db.JoinRules.Add(rule);
             await context.WriteAuditEntry(TeamAction.SetJoinRule, rule.Id, domain);
-            return TeamOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     /// <summary>Removes a join rule. Members who joined through it stay.</summary>
-    public Task<TeamOutcome> Remove(Guid user, Guid teamId, Guid rule, CancellationToken cancel = default) =>
+    public Task<Result<Done>> Remove(Guid user, Guid teamId, Guid rule, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Manage, context => Remove(context, rule), cancel);
 
     /// <summary>Records a sign-in's verified company domain, and adds the user to teams with a matching rule.</summary>
@@ -148,24 +148,24 @@ public sealed class JoinRules(ITransactionRunner transactions, TimeProvider time
         return true;
     }
 
-    internal static async Task<TeamOutcome> Remove(TeamContext context, Guid rule)
+    internal static async Task<Result<Done>> Remove(TeamContext context, Guid rule)
     {
         var domain =
             await QueryForTeam(context).Where(row => row.Id == rule).Select(row => row.Domain).SingleOrDefaultAsync();
         if (domain is null)
         {
-            return TeamOutcome.NotFound;
+            return new Refusal.NotFound();
         }
 
         var deleted = await QueryForTeam(context).Where(row => row.Id == rule).ExecuteDeleteAsync();
         if (deleted == 0)
         {
-            return TeamOutcome.NotFound;
+            return new Refusal.NotFound();
         }
 
         await DeletionLog.Add(context.Db, DeletionKind.JoinRule, rule, context.Now);
         await context.WriteAuditEntry(TeamAction.RemovedJoinRule, rule, domain);
-        return TeamOutcome.Succeeded;
+        return new Done();
     }
 
     internal static IQueryable<JoinRuleRow> QueryForTeam(TeamContext context) =>

@@ -17,7 +17,7 @@ public sealed class OrphanedGrants(TeamAuthorizer authorizer)
             user, teamId, TeamRight.Manage, async context => await ListUnresolved(context, cancel), cancel);
 
     /// <summary>Revokes the access that a former, demoted, or blocked member created.</summary>
-    public Task<TeamOutcome> Withdraw(Guid user, Guid teamId, Guid member, CancellationToken cancel = default) =>
+    public Task<Result<Done>> Withdraw(Guid user, Guid teamId, Guid member, CancellationToken cancel = default) =>
         authorizer.Write(
             user,
             teamId,
@@ -32,7 +32,7 @@ public sealed class OrphanedGrants(TeamAuthorizer authorizer)
             cancel);
 
     /// <summary>Approves keeping the access that a former, demoted, or blocked member created.</summary>
-    public Task<TeamOutcome> Keep(Guid user, Guid teamId, Guid member, CancellationToken cancel = default) =>
+    public Task<Result<Done>> Keep(Guid user, Guid teamId, Guid member, CancellationToken cancel = default) =>
         authorizer.Write(
             user,
             teamId,
@@ -41,7 +41,7 @@ public sealed class OrphanedGrants(TeamAuthorizer authorizer)
                 context, member, grant => context.WriteAuditEntry(TeamAction.KeptLeftover, grant.Id, $"{grant.Kind}")),
             cancel);
 
-    private static async Task<TeamOutcome> ResolveAll(
+    private static async Task<Result<Done>> ResolveAll(
         TeamContext context, Guid member, Func<OrphanedGrant, Task> decide)
     {
         var unresolved = await ListUnresolved(context, CancellationToken.None);
@@ -51,7 +51,7 @@ public sealed class OrphanedGrants(TeamAuthorizer authorizer)
             await decide(grant);
         }
 
-        return memberGrants.Count > 0 ? TeamOutcome.Succeeded : TeamOutcome.NotFound;
+        return memberGrants.Count > 0 ? new Done() : new Refusal.NotFound();
     }
 
     /// <summary>

@@ -26,18 +26,18 @@ public sealed class TeamStore(
 
     /// <summary>Creates a team with its first owner.</summary>
     /// <returns>The team's ID.</returns>
-    public Task<TeamResult<Guid>> Create(Guid user, string name, CancellationToken cancel = default) =>
+    public Task<Result<Guid>> Create(Guid user, string name, CancellationToken cancel = default) =>
         transactions.Run(db => Add(db, user, name), cancel);
 
     /// <summary>Creates a team that has the reserved questions for good. The caller decides who may.</summary>
     /// <returns>The team's ID.</returns>
-    public Task<TeamResult<Guid>> CreateWithReservedQuestions(
+    public Task<Result<Guid>> CreateWithReservedQuestions(
         Guid user, string name, CancellationToken cancel = default) => transactions.Run(async db =>
         {
             var team = await Add(db, user, name);
-            if (team.Succeeded)
+            if (team is Guid id)
             {
-                await db.Teams.Where(row => row.Id == team.Value)
+                await db.Teams.Where(row => row.Id == id)
                     .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.LacksReservedQuestions, false));
             }
 
@@ -113,12 +113,12 @@ public sealed class TeamStore(
         }, cancel);
 
     /// <summary>Renames a team.</summary>
-    public Task<TeamOutcome> Rename(Guid user, Guid teamId, string name, CancellationToken cancel = default) =>
+    public Task<Result<Done>> Rename(Guid user, Guid teamId, string name, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Manage, async context =>
         {
             if (!IsValidName(name))
             {
-                return TeamOutcome.InvalidTeamName;
+                return new TeamRefusal.InvalidTeamName(MaxNameLength);
             }
 
             var team = context.Db.Teams.Where(row => row.Id == teamId);
@@ -128,15 +128,15 @@ public sealed class TeamStore(
             var updated = await team.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Name, after));
             if (updated == 0)
             {
-                return TeamOutcome.NotFound;
+                return new Refusal.NotFound();
             }
 
             await context.WriteAuditEntry(TeamAction.RenamedOrganization, teamId, details);
-            return TeamOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     /// <summary>Sets whether a second person has to approve questions and question sets.</summary>
-    public Task<TeamOutcome> RequireApproval(
+    public Task<Result<Done>> RequireApproval(
         Guid user, Guid teamId, bool isWanted, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Manage, async context =>
         {
@@ -146,17 +146,18 @@ public sealed class TeamStore(
                     .SetProperty(row => row.SkipsQuestionApproval, !isWanted));
             if (updated == 0)
             {
-                return TeamOutcome.NotFound;
+                return new Refusal.NotFound();
             }
 
             await context.WriteAuditEntry(TeamAction.ChangedApproval, teamId, isWanted ? "on" : "off");
-            return TeamOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     /// <summary>Creates a single-use link to join the team, valid for a week.</summary>
     /// <returns>The link's secret key, which is returned only once.</returns>
     public Task<string?> Invite(Guid user, Guid teamId, TeamRole role, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Manage, context => Invite(context, role, LinkKey.Generate()), cancel);
+        authorizer.WriteOrNull(
+            user, teamId, TeamRight.Manage, context => Invite(context, role, LinkKey.Generate()), cancel);
 
     /// <summary>Lists a team's valid member invitations, oldest first.</summary>
     public Task<IReadOnlyList<MemberInvitation>?> ListInvitations(
@@ -173,7 +174,7 @@ public sealed class TeamStore(
         }, cancel);
 
     /// <summary>Revokes a member invitation.</summary>
-    public Task<TeamOutcome> Withdraw(
+    public Task<Result<Done>> Withdraw(
         Guid user, Guid teamId, Guid invitation, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Manage, async context =>
         {
@@ -182,12 +183,12 @@ public sealed class TeamStore(
                 .ExecuteDeleteAsync();
             if (deleted == 0)
             {
-                return TeamOutcome.NotFound;
+                return new Refusal.NotFound();
             }
 
             await DeletionLog.Add(context.Db, DeletionKind.MemberInvitation, invitation, context.Now);
             await context.WriteAuditEntry(TeamAction.WithdrewInvitation, invitation);
-            return TeamOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     /// <summary>Returns the team and role for an invitation key, or null if it's invalid or expired.</summary>
@@ -231,7 +232,7 @@ public sealed class TeamStore(
         cancel);
 
     /// <summary>Changes a member's role, unless no owner would remain.</summary>
-    public Task<TeamOutcome> ChangeRole(
+    public Task<Result<Done>> ChangeRole(
         Guid user, Guid teamId, Guid member, TeamRole role, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Manage, async context =>
         {
@@ -240,41 +241,41 @@ public sealed class TeamStore(
                 .SingleOrDefaultAsync(row => row.TeamId == teamId && row.UserId == member);
             if (!Enum.IsDefined(role))
             {
-                return TeamOutcome.InvalidChoice;
+                return new TeamRefusal.InvalidChoice();
             }
 
             if (role != TeamRole.Owner && !await HasOtherOwner(context.Db, teamId, member))
             {
-                return TeamOutcome.LastOwner;
+                return new TeamRefusal.LastOwner();
             }
 
             if (!await TeamOffboarding.TryChangeRole(context.Db, teamId, member, role))
             {
-                return TeamOutcome.NotFound;
+                return new Refusal.NotFound();
             }
 
             var details = new AuditDetails { Detail = $"{role}", Before = $"{before!.Role}", After = $"{role}" };
             await context.WriteAuditEntry(TeamAction.ChangedRole, member, details);
-            return TeamOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     /// <summary>Removes a member, who may be the caller, unless no owner would remain.</summary>
-    public Task<TeamOutcome> Remove(Guid user, Guid teamId, Guid member, CancellationToken cancel = default) =>
+    public Task<Result<Done>> Remove(Guid user, Guid teamId, Guid member, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, member == user ? TeamRight.Read : TeamRight.Manage, async context =>
         {
             await context.Lock();
             if (!await HasOtherOwner(context.Db, teamId, member))
             {
-                return TeamOutcome.LastOwner;
+                return new TeamRefusal.LastOwner();
             }
 
             if (!await TeamOffboarding.TryLeave(context.Db, teamId, member))
             {
-                return TeamOutcome.NotFound;
+                return new Refusal.NotFound();
             }
 
             await context.WriteAuditEntry(TeamAction.RemovedMember, member);
-            return TeamOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     /// <summary>
@@ -332,22 +333,22 @@ public sealed class TeamStore(
         return TeamOffboarding.QueryAuthorizedInvitations(db).Where(row => row.KeyHash == hash && row.ExpiresAt > now);
     }
 
-    private async Task<TeamResult<Guid>> Add(InterviewDb db, Guid user, string name)
+    private async Task<Result<Guid>> Add(InterviewDb db, Guid user, string name)
     {
         await db.LockUser(user);
         if (!IsValidName(name))
         {
-            return TeamOutcome.InvalidTeamName;
+            return new TeamRefusal.InvalidTeamName(MaxNameLength);
         }
 
         if (!await db.Accounts.AnyAsync(account => account.Id == user))
         {
-            return TeamOutcome.NotFound;
+            return new Refusal.NotFound();
         }
 
         if (await db.Members.CountAsync(row => row.UserId == user && row.Role == TeamRole.Owner) >= MaxOwned)
         {
-            return TeamOutcome.TooManyTeams;
+            return new TeamRefusal.TooManyTeams(MaxOwned);
         }
 
         var now = time.GetNow();

@@ -16,7 +16,7 @@ public sealed class ViewerAccess(TeamAuthorizer authorizer)
     /// The assessment IDs, or null for all current and future assessments plus the team's questions.
     /// </param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<TeamOutcome> SetAssessments(
+    public Task<Result<Done>> SetAssessments(
         Guid user,
         Guid teamId,
         Guid member,
@@ -29,7 +29,7 @@ public sealed class ViewerAccess(TeamAuthorizer authorizer)
             var viewer = await viewerQuery.SingleOrDefaultAsync();
             if (viewer is null)
             {
-                return TeamOutcome.NotFound;
+                return new Refusal.NotFound();
             }
 
             var titles = await context.QueryAssessments().ToDictionaryAsync(row => row.Id, row => row.Terms.Title);
@@ -38,7 +38,7 @@ public sealed class ViewerAccess(TeamAuthorizer authorizer)
             await viewerQuery.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Assessments, json));
             if (json == viewer.Assessments)
             {
-                return TeamOutcome.Succeeded;
+                return new Done();
             }
 
             await context.WriteAuditEntry(
@@ -49,7 +49,7 @@ public sealed class ViewerAccess(TeamAuthorizer authorizer)
                     Before = DescribeAssessments(GetVisibleIds(viewer)),
                     After = DescribeAssessments(granted),
                 });
-            return TeamOutcome.Succeeded;
+            return new Done();
 
             string DescribeAssessments(IReadOnlyList<Guid>? ids) => ids switch
             {

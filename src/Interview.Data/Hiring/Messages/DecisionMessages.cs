@@ -32,7 +32,7 @@ public sealed class DecisionMessages(TeamAuthorizer authorizer, WrittenAnswers w
 
     /// <summary>Counts the people who are waiting to be told a decision.</summary>
     public Task<int?> CountUntold(Guid user, Guid teamId, CancellationToken cancel = default) =>
-        authorizer.Read<int?>(user, teamId, TeamRight.Curate, async context =>
+        authorizer.Read<int>(user, teamId, TeamRight.Curate, async context =>
         {
             var waiting = await new DecisionStatusReader(context, written, cancel).ListWaiting();
             if (waiting.Count < 2)
@@ -48,19 +48,20 @@ public sealed class DecisionMessages(TeamAuthorizer authorizer, WrittenAnswers w
     /// <summary>Emails a message or records it as copied, and posts it on the candidates' test pages.</summary>
     /// <remarks>It skips those who were emailed, or have another or a later decision, so it's idempotent.</remarks>
     /// <returns>The number of candidates that it didn't skip.</returns>
-    public async Task<TeamResult<int>> Send(
+    public async Task<Result<int>> Send(
         Guid user, Guid teamId, DecisionMailing letter, CancellationToken cancel = default)
     {
         if (!letter.IsValid)
         {
-            return await authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidMessage, cancel);
+            var refusal = new TeamRefusal.InvalidMessage(MaxMessageLength);
+            return await authorizer.Refuse(user, teamId, TeamRight.Curate, refusal, cancel);
         }
 
         return await authorizer.Write(user, teamId, TeamRight.Curate, context => TellAll(context, letter), cancel);
     }
 
     /// <summary>Stops asking the team to tell these candidates, if they still have this decision.</summary>
-    public Task<TeamOutcome> Dismiss(
+    public Task<Result<Done>> Dismiss(
         Guid user,
         Guid teamId,
         IReadOnlyCollection<Guid> stageIds,
@@ -75,7 +76,7 @@ public sealed class DecisionMessages(TeamAuthorizer authorizer, WrittenAnswers w
                 await DecisionMessageWriter.Dismiss(context, status);
             }
 
-            return statuses.Count == 0 ? TeamOutcome.NotFound : TeamOutcome.Succeeded;
+            return statuses.Count == 0 ? new Refusal.NotFound() : new Done();
         }, cancel);
 
     /// <summary>Loads a queued email, or returns null if its decision is no longer the person's latest.</summary>
@@ -174,13 +175,13 @@ public sealed class DecisionMessages(TeamAuthorizer authorizer, WrittenAnswers w
         return emailed;
     }
 
-    private async Task<TeamResult<int>> TellAll(TeamContext context, DecisionMailing letter)
+    private async Task<Result<int>> TellAll(TeamContext context, DecisionMailing letter)
     {
         await context.Lock();
         var statuses = await ListStatuses(context, letter.Candidates, CancellationToken.None);
         if (statuses.Count == 0)
         {
-            return TeamOutcome.NotFound;
+            return new Refusal.NotFound();
         }
 
         var emailed = await ListEmailed(context.Db, letter, statuses);
@@ -188,7 +189,7 @@ public sealed class DecisionMessages(TeamAuthorizer authorizer, WrittenAnswers w
         var emailCount = statuses.Count(status => emailed.Contains(status.Id));
         if (emailCount > 0 && !await InvitationEmails.TryReserveQuota(context, emailCount, TeamAction.EmailedDecisions))
         {
-            return TeamOutcome.TooManyDecisionEmails;
+            return new TeamRefusal.TooManyDecisionEmails(InvitationEmails.PerDay);
         }
 
         foreach (var status in statuses)

@@ -15,15 +15,15 @@ internal static class InvitationChanges
 {
     /// <summary>Runs a member's command, and emails the candidates whose invitation was emailed.</summary>
     /// <param name="invited">The candidates whom the command may affect.</param>
-    public static async Task<TeamResult<List<SavedInvitationChange>>> Apply(
-        TeamContext context, IQueryable<CandidateRow> invited, bool canEmail, Func<Task<TeamOutcome>> command)
+    public static async Task<Result<List<SavedInvitationChange>>> Apply(
+        TeamContext context, IQueryable<CandidateRow> invited, bool canEmail, Func<Task<Result<Done>>> command)
     {
         var db = context.Db;
         var before = await LoadFacts(db, invited);
-        var outcome = await command();
-        if (outcome != TeamOutcome.Succeeded)
+        var result = await command();
+        if (result is Refusal refusal)
         {
-            return outcome;
+            return refusal;
         }
 
         var changes = await PublishChanges(db, invited, before, context.Now);
@@ -56,7 +56,7 @@ internal static class InvitationChanges
         return Apply(context, invited, canEmail: true, async () =>
         {
             await command();
-            return TeamOutcome.Succeeded;
+            return new Done();
         });
     }
 

@@ -10,7 +10,7 @@ namespace Interview.Data.Hiring.Messages;
 public sealed class InvitationCopies(TeamAuthorizer authorizer, EmailEncryption encryption)
 {
     /// <summary>Emails a sample invitation to a member's own confirmed address.</summary>
-    public Task<TeamOutcome> SendSample(Guid user, Guid teamId, Email sample, CancellationToken cancel = default)
+    public Task<Result<Done>> SendSample(Guid user, Guid teamId, Email sample, CancellationToken cancel = default)
     {
         var encrypted = encryption.Protect(sample);
         var address = sample.Address;
@@ -19,17 +19,17 @@ public sealed class InvitationCopies(TeamAuthorizer authorizer, EmailEncryption 
             if (!await context.Db.Accounts.AnyAsync(
                 row => row.Id == user && row.EmailConfirmed && row.Email == address))
             {
-                return TeamOutcome.UnconfirmedEmail;
+                return new TeamRefusal.UnconfirmedEmail();
             }
 
             if (!await InvitationEmails.TryReserveQuota(context, count: 1, TeamAction.EmailedSample))
             {
-                return TeamOutcome.TooManySamples;
+                return new TeamRefusal.TooManySamples(InvitationEmails.SamplesPerDay);
             }
 
             context.Db.Emails.Add(EmailRow.ForText(encrypted, user, context.Now, EmailQueue.MaxLifetime));
             await context.Db.SaveChangesAsync();
-            return TeamOutcome.Succeeded;
+            return new Done();
         }, cancel);
     }
 
@@ -43,7 +43,7 @@ public sealed class InvitationCopies(TeamAuthorizer authorizer, EmailEncryption 
     {
         var key = LinkKey.Generate();
         var encrypted = encryption.Protect(new InvitedMember(address, key));
-        return authorizer.Write(user, teamId, TeamRight.Manage, async context =>
+        return authorizer.WriteOrNull(user, teamId, TeamRight.Manage, async context =>
         {
             var issuedKey = await TeamStore.Invite(context, role, key);
             if (issuedKey is null)
@@ -65,17 +65,17 @@ public sealed class InvitationCopies(TeamAuthorizer authorizer, EmailEncryption 
 
     /// <summary>Issues and emails a new link to a candidate. The old link stops working.</summary>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<TeamResult<RenewedLink>> Renew(
+    public Task<Result<RenewedLink>> Renew(
         Guid user, Guid teamId, Guid candidate, CancellationToken cancel = default)
     {
         var key = LinkKey.Generate();
         var encryptedKey = encryption.Protect(key);
-        return authorizer.Write<TeamResult<RenewedLink>>(user, teamId, TeamRight.Curate, async context =>
+        return authorizer.Write<RenewedLink>(user, teamId, TeamRight.Curate, async context =>
         {
             var renewed = await InvitationStore.Apply(context, candidate, invitation => invitation.Renew(key));
-            if (!renewed.Succeeded)
+            if (renewed is Refusal refusal)
             {
-                return renewed.Outcome;
+                return refusal;
             }
 
             var state = await CandidateInvitations.Enqueue(context, [candidate], [encryptedKey]);

@@ -38,7 +38,7 @@ public sealed class NotificationPreferences(TeamAuthorizer authorizer)
     /// <summary>
     /// Saves a member's subscriptions. Notifications for higher roles stay on, in case they're promoted.
     /// </summary>
-    public Task<TeamOutcome> Save(
+    public Task<Result<Done>> Save(
         Guid user, Guid teamId, NoticeKinds wanted, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Read, async context =>
         {
@@ -47,7 +47,7 @@ public sealed class NotificationPreferences(TeamAuthorizer authorizer)
             var stored = (wanted & offered) | forHigherRoles;
             var updated = await QueryCurrentMember(context)
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Wanted, stored));
-            return updated == 1 ? TeamOutcome.Succeeded : TeamOutcome.NotFound;
+            return updated == 1 ? new Done() : new Refusal.NotFound();
         }, cancel);
 
     /// <summary>

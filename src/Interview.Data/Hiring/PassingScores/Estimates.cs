@@ -39,34 +39,34 @@ public sealed class Estimates(TeamAuthorizer authorizer, GradedAttempts attempts
         }, cancel);
 
     /// <summary>Saves one estimate. Completing a sheet, or changing a completed sheet, is audited.</summary>
-    public Task<TeamOutcome> Save(
+    public Task<Result<Done>> Save(
         Guid user, Guid teamId, Guid assessment, int slot, int estimate, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Review, async context =>
         {
             await context.Lock();
             if (estimate is < 0 or > CutScore.OutOf)
             {
-                return TeamOutcome.InvalidEstimate;
+                return new TeamRefusal.InvalidEstimate(CutScore.OutOf);
             }
 
             var row = await context.QueryAssessment(assessment).SingleOrDefaultAsync();
             if (row is null)
             {
-                return TeamOutcome.NotFound;
+                return new Refusal.NotFound();
             }
 
             var slots = (await LoadWithoutAttempts(context, row, CancellationToken.None)).Slots;
             if (!slots.Any(setSlot => setSlot.Number == slot))
             {
-                return TeamOutcome.NotFound;
+                return new Refusal.NotFound();
             }
 
             await Replace(context, assessment, slots, slot, estimate);
-            return TeamOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     /// <summary>Deletes a member's incomplete estimates, so that others no longer wait for them.</summary>
-    public Task<TeamOutcome> Withdraw(
+    public Task<Result<Done>> Withdraw(
         Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Review, async context =>
         {
@@ -74,21 +74,21 @@ public sealed class Estimates(TeamAuthorizer authorizer, GradedAttempts attempts
             var row = await context.QueryAssessment(assessment).SingleOrDefaultAsync();
             if (row is null)
             {
-                return TeamOutcome.NotFound;
+                return new Refusal.NotFound();
             }
 
             var stored = await StoredEstimates.Load(context.Db, assessment, CancellationToken.None);
             var slots = (await LoadWithoutAttempts(context, row, CancellationToken.None)).Slots;
             if (stored.ListComplete(slots).Exists(judge => judge.Member == user))
             {
-                return TeamOutcome.EstimatesComplete;
+                return new TeamRefusal.EstimatesComplete();
             }
 
             await context.Db.Estimates.Where(
                 estimateRow => estimateRow.AssessmentId == assessment && estimateRow.MemberId == user)
                 .ExecuteDeleteAsync();
             await DeletionLog.Add(context.Db, DeletionKind.Estimates, assessment, context.Now, item: user.ToString());
-            return TeamOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     /// <summary>Lists recent active assessments where estimating has started and still needs this member.</summary>

@@ -13,7 +13,7 @@ public sealed class TypedPassingScores(TeamAuthorizer authorizer, GradedAttempts
     private const int DecimalPlaces = 2;
 
     /// <summary>Sets or clears the passing score, which must be above 0 and at most the maximum.</summary>
-    public Task<TeamOutcome> Save(
+    public Task<Result<Done>> Save(
         Guid user, Guid teamId, Guid assessment, double? points, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
@@ -22,7 +22,7 @@ public sealed class TypedPassingScores(TeamAuthorizer authorizer, GradedAttempts
             var row = await query.SingleOrDefaultAsync();
             if (row is null)
             {
-                return TeamOutcome.NotFound;
+                return new Refusal.NotFound();
             }
 
             var finished = GradedAttempts.QueryFinishedIds(context.Db, assessment, context.Now);
@@ -32,12 +32,12 @@ public sealed class TypedPassingScores(TeamAuthorizer authorizer, GradedAttempts
             var isValid = rounded is null || (rounded > 0 && rounded <= maxPoints);
             if (!isValid)
             {
-                return TeamOutcome.InvalidPassingScore;
+                return new TeamRefusal.InvalidPassingScore(maxPoints);
             }
 
             if (Nullable.Equals(rounded, FindTyped(stored)))
             {
-                return TeamOutcome.Succeeded;
+                return new Done();
             }
 
             var unscaled = rounded / GetCountedShare(stored);
@@ -49,7 +49,7 @@ public sealed class TypedPassingScores(TeamAuthorizer authorizer, GradedAttempts
                 Before = Describe(FindTyped(stored), maxPoints),
                 After = Describe(rounded, maxPoints),
             });
-            return TeamOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     /// <summary>Returns the typed passing score, scaled to the questions that still count; or null.</summary>

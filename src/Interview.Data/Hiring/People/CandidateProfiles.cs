@@ -67,69 +67,69 @@ public sealed class CandidateProfiles(TeamAuthorizer authorizer, WrittenAnswers 
         }, cancel);
 
     /// <summary>Corrects a record's address, also in the records with the same name and address.</summary>
-    public Task<TeamOutcome> CorrectEmail(
+    public Task<Result<Done>> CorrectEmail(
         Guid user, Guid teamId, Guid candidate, string email, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
             await context.Lock();
             if (!await HasName(context, candidate))
             {
-                return TeamOutcome.NotFound;
+                return new Refusal.NotFound();
             }
 
             if (!CandidateAddresses.IsValid(email))
             {
-                return TeamOutcome.InvalidPerson;
+                return new TeamRefusal.InvalidPerson();
             }
 
             // Splitting a person would show an interviewer the decisions in the other records.
             if ((await LiveInterviewPanels.ListUnscoredCandidates(context, CancellationToken.None)).Contains(candidate))
             {
-                return TeamOutcome.ScorecardRequired;
+                return new TeamRefusal.ScorecardRequired();
             }
 
             var withAddress = await CandidateIdentity.ListRecords(context, email);
             var affected = await CandidateIdentity.ListRecords(context, [candidate, .. withAddress]);
             await DecisionEvents.PublishChanges(context, affected, () =>
                 CorrectedAddresses.Apply(context, affected, () => SetEmail(context, candidate, email.Trim())));
-            return TeamOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     /// <summary>Corrects a person's name in all of their records.</summary>
-    public Task<TeamOutcome> Rename(
+    public Task<Result<Done>> Rename(
         Guid user, Guid teamId, Guid candidate, string name, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
             if (!await HasName(context, candidate))
             {
-                return TeamOutcome.NotFound;
+                return new Refusal.NotFound();
             }
 
             if (!Candidates.IsValid(new NewCandidate(name, Email: "")))
             {
-                return TeamOutcome.InvalidCandidateName;
+                return new TeamRefusal.InvalidCandidateName();
             }
 
             var ids = await CandidateIdentity.ListRecords(context, candidate);
             await SetName(context, ids, name.Trim(), loggedByCaller: candidate);
             await context.WriteAuditEntry(TeamAction.RenamedCandidate, candidate);
-            return TeamOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     /// <summary>Merges two people under the first one's name. Each record keeps its ID and its address.</summary>
-    public Task<TeamOutcome> Merge(
+    public Task<Result<Done>> Merge(
         Guid user, Guid teamId, Guid candidate, Guid duplicate, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
             await context.Lock();
             if (!await HasName(context, candidate) || !await HasName(context, duplicate))
             {
-                return TeamOutcome.NotFound;
+                return new Refusal.NotFound();
             }
 
             if ((await CandidateIdentity.ListRecords(context, candidate)).Contains(duplicate))
             {
-                return TeamOutcome.Succeeded;
+                return new Done();
             }
 
             var ids = await CandidateIdentity.ListRecords(context, [candidate, duplicate]);
@@ -137,7 +137,7 @@ public sealed class CandidateProfiles(TeamAuthorizer authorizer, WrittenAnswers 
             // An interviewer can't change whose decisions are hidden from them.
             if ((await LiveInterviewPanels.ListUnscoredCandidates(context, CancellationToken.None)).Overlaps(ids))
             {
-                return TeamOutcome.ScorecardRequired;
+                return new TeamRefusal.ScorecardRequired();
             }
 
             var name = await context.QueryCandidate(candidate).Select(row => row.Name!).SingleAsync();
@@ -145,7 +145,7 @@ public sealed class CandidateProfiles(TeamAuthorizer authorizer, WrittenAnswers 
             await SignUpProofs.ProveByMerge(context, ids);
             await SetName(context, ids, name, loggedByCaller: duplicate);
             await context.WriteAuditEntry(TeamAction.MergedCandidates, duplicate);
-            return TeamOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     private static async Task<List<Guid>> ListRecordsWithAddress(TeamContext context, string email) =>

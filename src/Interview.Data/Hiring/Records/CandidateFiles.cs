@@ -38,8 +38,8 @@ public sealed class CandidateFiles(
                 return null;
             }
 
-            var outcome = await LogDownload(user, teamId, records, copy, cancel);
-            if (outcome != TeamOutcome.Succeeded)
+            var result = await LogDownload(user, teamId, records, copy, cancel);
+            if (result is not Done)
             {
                 return null;
             }
@@ -136,7 +136,7 @@ public sealed class CandidateFiles(
         };
     }
 
-    private Task<TeamOutcome> LogDownload(
+    private Task<Result<Done>> LogDownload(
         Guid user, Guid teamId, List<Guid> records, FileCopy copy, CancellationToken cancel) =>
         authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
@@ -145,7 +145,7 @@ public sealed class CandidateFiles(
                 await context.WriteAuditEntry(TeamAction.DownloadedFile, record, $"{copy}");
             }
 
-            return TeamOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     private async Task<CandidateFile> LoadForCandidate(InterviewDb db, CandidateRow row, CancellationToken cancel)

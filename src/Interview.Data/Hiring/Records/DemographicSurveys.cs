@@ -30,9 +30,9 @@ public sealed class DemographicSurveys(
     /// <param name="key">The secret part of the link.</param>
     /// <param name="answers">The selected groups, keyed by question name. Any question can be omitted.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<TeamOutcome> Submit(
+    public Task<Result<Done>> Submit(
         string key, IReadOnlyDictionary<string, string> answers, CancellationToken cancel = default) =>
-        transactions.Run(async db =>
+        transactions.Run<Result<Done>>(async db =>
         {
             var counters = GroupQuestion.All
                 .Where(question => answers.TryGetValue(question.Name, out var group)
@@ -41,7 +41,7 @@ public sealed class DemographicSurveys(
                 .ToList();
             if (counters.Count == 0 || counters.Count != answers.Count)
             {
-                return TeamOutcome.InvalidChoice;
+                return new TeamRefusal.InvalidChoice();
             }
 
             var unanswered = QueryEligibleCandidate(db, key).Where(row => !row.HasAnsweredGroups);
@@ -49,7 +49,7 @@ public sealed class DemographicSurveys(
             if (updated == 0)
             {
                 var isEligible = await QueryEligibleCandidate(db, key).AnyAsync();
-                return isEligible ? TeamOutcome.AlreadySubmitted : TeamOutcome.NotFound;
+                return isEligible ? new TeamRefusal.AlreadySubmitted() : new Refusal.NotFound();
             }
 
             var candidate = await QueryEligibleCandidate(db, key).SingleAsync();
@@ -59,7 +59,7 @@ public sealed class DemographicSurveys(
                 await IncrementCounter(db, candidate.AssessmentId, told == Decision.Advance, counter);
             }
 
-            return TeamOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     /// <summary>

@@ -20,7 +20,7 @@ public sealed class CandidateDecisions(
 
 
     /// <summary>Records or reopens the decision on a candidate's test.</summary>
-    public Task<TeamOutcome> Decide(
+    public Task<Result<Done>> Decide(
         Guid user,
         Guid teamId,
         Guid candidate,
@@ -37,7 +37,7 @@ public sealed class CandidateDecisions(
             await context.Lock();
             if (await NeedsScorecard(context, [candidate]))
             {
-                return TeamOutcome.ScorecardRequired;
+                return new TeamRefusal.ScorecardRequired();
             }
 
             return await Save(context, [candidate], Guid.CreateVersion7(context.Now), decision, reason.Trim());
@@ -45,7 +45,7 @@ public sealed class CandidateDecisions(
 
     /// <summary>Makes the same decision on tests and interviews, skipping those that already have it.</summary>
     /// <remarks>Saves nothing if any of them is unfinished, or if its candidate withdrew.</remarks>
-    public Task<TeamOutcome> DecideStages(
+    public Task<Result<Done>> DecideStages(
         Guid user,
         Guid teamId,
         IReadOnlyCollection<Guid> testRecordIds,
@@ -90,18 +90,18 @@ public sealed class CandidateDecisions(
 
     /// <summary>Saves a decision on tests, logs it, and notifies the team's systems.</summary>
     /// <param name="id">The decision's ID, unless <see cref="DecisionIds"/> needs a later one.</param>
-    /// <returns>The outcome for the last test.</returns>
-    internal static async Task<TeamOutcome> Save(
+    /// <returns>The result for the last test.</returns>
+    internal static async Task<Result<Done>> Save(
         TeamContext context, List<Guid> candidates, Guid id, Decision decision, string reason)
     {
-        var outcome = TeamOutcome.Succeeded;
+        Result<Done> result = new Done();
         var saved = new List<Guid>();
         id = await DecisionIds.PlaceLast(context, candidates, id);
         foreach (var candidate in candidates)
         {
             var decided = await InvitationStore.Apply(context, candidate, record => record.Decide(decision, reason));
-            outcome = decided.Outcome;
-            if (!decided.Succeeded)
+            result = decided.Map(_ => new Done());
+            if (decided is Refusal)
             {
                 continue;
             }
@@ -126,25 +126,25 @@ public sealed class CandidateDecisions(
         await InvitationStore.ClearDismissal(context.Db.Candidates.Where(row => saved.Contains(row.Id)));
         await DecisionMessageWriter.CancelOutdatedEmails(context, saved);
         await DecisionEvents.PublishForTests(context, saved, decision);
-        return outcome;
+        return result;
     }
 
-    internal static TeamOutcome? FindRefusal(Decision decision, string reason, int stageCount)
+    internal static Refusal? FindRefusal(Decision decision, string reason, int stageCount)
     {
         if (!Enum.IsDefined(decision))
         {
-            return TeamOutcome.InvalidChoice;
+            return new TeamRefusal.InvalidChoice();
         }
 
         if (string.IsNullOrWhiteSpace(reason) || reason.Length > MaxReasonLength)
         {
-            return TeamOutcome.InvalidDecisionReason;
+            return new TeamRefusal.InvalidDecisionReason(MaxReasonLength);
         }
 
-        return stageCount is 0 or > MaxStages ? TeamOutcome.InvalidSelection : null;
+        return stageCount is 0 or > MaxStages ? new TeamRefusal.InvalidSelection(MaxStages) : null;
     }
 
-    private static async Task<TeamResult<List<CandidateRow>>> LoadFinishedTests(TeamContext context, List<Guid> ids)
+    private static async Task<Result<List<CandidateRow>>> LoadFinishedTests(TeamContext context, List<Guid> ids)
     {
         var tests = context.QueryAssessments().Select(row => row.Id);
         var selected = context.Db.Candidates
@@ -152,17 +152,17 @@ public sealed class CandidateDecisions(
         var rows = await selected.OrderBy(row => row.Number).ToListAsync();
         if (rows.Count != ids.Count)
         {
-            return TeamOutcome.NotFound;
+            return new Refusal.NotFound();
         }
 
         if (await NeedsScorecard(context, ids))
         {
-            return TeamOutcome.ScorecardRequired;
+            return new TeamRefusal.ScorecardRequired();
         }
 
         if (rows.Find(row => row.Name is null || row.SessionId is null) is { } refused)
         {
-            return refused.Name is null ? TeamOutcome.DataDeleted : TeamOutcome.NotStarted;
+            return refused.Name is null ? new TeamRefusal.DataDeleted() : new TeamRefusal.NotStarted();
         }
 
         foreach (var test in rows.GroupBy(row => row.AssessmentId))
@@ -170,7 +170,7 @@ public sealed class CandidateDecisions(
             var finished = GradedAttempts.QueryFinishedIds(context.Db, test.Key, context.Now);
             if (await selected.CountAsync(row => finished.Contains(row.SessionId!.Value)) != test.Count())
             {
-                return TeamOutcome.StillRunning;
+                return new TeamRefusal.StillRunning();
             }
         }
 
@@ -180,7 +180,7 @@ public sealed class CandidateDecisions(
     private static async Task<bool> NeedsScorecard(TeamContext context, List<Guid> candidates) =>
         (await LiveInterviewPanels.ListUnscoredCandidates(context, CancellationToken.None)).Overlaps(candidates);
 
-    private async Task<TeamOutcome> SaveStages(
+    private async Task<Result<Done>> SaveStages(
         TeamContext context, List<Guid> recordIds, List<Guid> interviewIds, Decision decision, string reason)
     {
         if (FindRefusal(decision, reason, recordIds.Count + interviewIds.Count) is { } refusal)
@@ -191,25 +191,25 @@ public sealed class CandidateDecisions(
         await context.Lock();
         var tests = await LoadFinishedTests(context, recordIds);
         var interviews = await interviewDecisions.LoadDecidable(context, interviewIds);
-        if (tests.Value is null || interviews.Value is null)
+        if (tests is not List<CandidateRow> testRows || interviews is not List<LiveInterviewRow> interviewRows)
         {
-            return tests.Succeeded ? interviews.Outcome : tests.Outcome;
+            return tests.Refusal ?? interviews.Refusal!;
         }
 
         var finished = LiveInterviewPanels.QueryFinished(context);
         if (await finished.CountAsync(row => interviewIds.Contains(row.Id)) != interviewIds.Count)
         {
-            return TeamOutcome.InterviewUnfinished;
+            return new TeamRefusal.InterviewUnfinished();
         }
 
         // Repeating a stage's decision matters if another stage has overruled it since.
         var overruled = await LatestDecisions.ListOverruled(context, recordIds, interviewIds, decision);
-        var changedTests = tests.Value.Where(row => row.Decision != decision || overruled.Contains(row.Id))
+        var changedTests = testRows.Where(row => row.Decision != decision || overruled.Contains(row.Id))
             .Select(row => row.Id);
-        var changedInterviews = interviews.Value.FindAll(row => row.Decision != decision || overruled.Contains(row.Id));
+        var changedInterviews = interviewRows.FindAll(row => row.Decision != decision || overruled.Contains(row.Id));
         await Save(context, [.. changedTests], Guid.CreateVersion7(context.Now), decision, reason.Trim());
         await InterviewDecisions.Save(context, changedInterviews, decision, reason.Trim());
-        return TeamOutcome.Succeeded;
+        return new Done();
     }
 }
 

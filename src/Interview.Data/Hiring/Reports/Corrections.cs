@@ -52,7 +52,7 @@ public sealed class Corrections(
     /// Applies a correction, and reopens the decisions that it contradicts. A new text must be current, be of the same
     /// kind, and have no rubric. It's refused if a confirmation is outdated.
     /// </summary>
-    public Task<TeamOutcome> Apply(
+    public Task<Result<Done>> Apply(
         Guid user,
         Guid teamId,
         Guid assessment,
@@ -63,22 +63,22 @@ public sealed class Corrections(
         {
             if (string.IsNullOrWhiteSpace(reason) || reason.Length > MaxReasonLength)
             {
-                return TeamOutcome.InvalidCorrectionReason;
+                return new TeamRefusal.InvalidCorrectionReason(MaxReasonLength);
             }
 
             if (await Plan(reader, assessment, correction, cancel) is not var (planner, next, preview))
             {
-                return await RefuseIfVisible(reader, assessment, TeamOutcome.InvalidCorrection, cancel);
+                return await RefuseIfVisible(reader, assessment, new TeamRefusal.InvalidCorrection(), cancel);
             }
 
             if (correction.Choices.Any(choice => choice.IsOutdated(preview.EarlierTexts)))
             {
-                return TeamOutcome.EditConflict;
+                return new TeamRefusal.EditConflict();
             }
 
             if (!preview.CanApply)
             {
-                return TeamOutcome.InvalidCorrection;
+                return new TeamRefusal.InvalidCorrection();
             }
 
             return new Commit(context => SaveCorrection(context, planner, next, preview.Changes, reason.Trim()));
@@ -107,7 +107,7 @@ public sealed class Corrections(
     /// Undoes a question's latest correction. Restores the decisions that it reopened, and reopens later decisions that
     /// the undo contradicts.
     /// </summary>
-    public Task<TeamOutcome> Undo(
+    public Task<Result<Done>> Undo(
         Guid user,
         Guid teamId,
         Guid assessment,
@@ -118,7 +118,7 @@ public sealed class Corrections(
         {
             if (await FindUndoable(reader, assessment, contentHash, number, cancel) is not { } planner)
             {
-                return await RefuseIfVisible(reader, assessment, TeamOutcome.NotLatestCorrection, cancel);
+                return await RefuseIfVisible(reader, assessment, new TeamRefusal.NotLatestCorrection(), cancel);
             }
 
             var changes = planner.PreviewUndo().Changes;
@@ -137,9 +137,9 @@ public sealed class Corrections(
             : change;
     }
 
-    private static async Task<TeamOutcome> RefuseIfVisible(
-        TeamContext context, Guid assessment, TeamOutcome refusal, CancellationToken cancel) =>
-        await context.QueryAssessment(assessment).AnyAsync(cancel) ? refusal : TeamOutcome.NotFound;
+    private static async Task<Refusal> RefuseIfVisible(
+        TeamContext context, Guid assessment, Refusal refusal, CancellationToken cancel) =>
+        await context.QueryAssessment(assessment).AnyAsync(cancel) ? refusal : new Refusal.NotFound();
 
     private static async Task SaveCorrection(
         TeamContext context,
@@ -199,41 +199,41 @@ public sealed class Corrections(
     }
 
     /// <summary>Re-scores outside the transaction, and starts over if the assessment changes meanwhile.</summary>
-    private async Task<TeamOutcome> PlanAndCommit(
+    private async Task<Result<Done>> PlanAndCommit(
         Guid user,
         Guid teamId,
         Guid assessment,
-        Func<TeamContext, Task<TeamResult<Commit>>> plan,
+        Func<TeamContext, Task<Result<Commit>>> plan,
         CancellationToken cancel)
     {
         for (var attempt = 0; attempt < MaxAttempts; attempt++)
         {
             var version = await authorizer.Read(
                 user, teamId, TeamRight.Curate, context => ScoreVersion.Load(context, assessment, cancel), cancel);
-            var planned = await authorizer.Read(user, teamId, TeamRight.Curate, plan, cancel);
-            if (planned.Value is not { } commit)
+            var planned = await authorizer.ReadResult(user, teamId, TeamRight.Curate, plan, cancel);
+            if (planned is not Commit commit)
             {
-                return planned.Outcome;
+                return planned.Refusal!;
             }
 
-            var outcome = await authorizer.Write(user, teamId, TeamRight.Curate, async context =>
+            var result = await authorizer.Write(user, teamId, TeamRight.Curate, async context =>
             {
                 await context.Lock();
                 if (await ScoreVersion.Load(context, assessment, CancellationToken.None) != version)
                 {
-                    return TeamOutcome.EditConflict;
+                    return new TeamRefusal.EditConflict();
                 }
 
                 await commit(context);
-                return TeamOutcome.Succeeded;
+                return new Done();
             }, cancel);
-            if (outcome != TeamOutcome.EditConflict)
+            if (result is not TeamRefusal.EditConflict)
             {
-                return outcome;
+                return result;
             }
         }
 
-        return TeamOutcome.EditConflict;
+        return new TeamRefusal.EditConflict();
     }
 
     private async Task<(CorrectionPlanner Planner, Correction Next, CorrectionPreview Preview)?> Plan(

@@ -21,18 +21,18 @@ public sealed class ReportLinks(
     /// <param name="days">The link's lifetime, from 1 to <see cref="MaxDays"/>.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>The link's secret key, which is returned only once.</returns>
-    public Task<TeamResult<string>> Share(
+    public Task<Result<string>> Share(
         Guid user, Guid teamId, Guid assessment, int days, CancellationToken cancel = default) =>
-        authorizer.Write<TeamResult<string>>(user, teamId, TeamRight.Curate, async context =>
+        authorizer.Write<string>(user, teamId, TeamRight.Curate, async context =>
         {
             if (days is < 1 or > MaxDays)
             {
-                return TeamOutcome.InvalidLifetime;
+                return new TeamRefusal.InvalidLifetime(MaxDays);
             }
 
             if (!await context.QueryAssessment(assessment).AnyAsync())
             {
-                return TeamOutcome.NotFound;
+                return new Refusal.NotFound();
             }
 
             var key = LinkKey.Generate();
@@ -73,7 +73,7 @@ public sealed class ReportLinks(
         }, cancel);
 
     /// <summary>Revokes a share link.</summary>
-    public Task<TeamOutcome> Withdraw(Guid user, Guid teamId, Guid link, CancellationToken cancel = default) =>
+    public Task<Result<Done>> Withdraw(Guid user, Guid teamId, Guid link, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Curate, context => Withdraw(context, link), cancel);
 
     /// <summary>Returns the shared report for a link, or null if the link is invalid or expired.</summary>
@@ -119,23 +119,23 @@ public sealed class ReportLinks(
         };
     }
 
-    internal static async Task<TeamOutcome> Withdraw(TeamContext context, Guid link)
+    internal static async Task<Result<Done>> Withdraw(TeamContext context, Guid link)
     {
         if (await QueryForTeam(context).SingleOrDefaultAsync(row => row.Id == link) is not { } linkRow)
         {
-            return TeamOutcome.NotFound;
+            return new Refusal.NotFound();
         }
 
         var deleted = await QueryForTeam(context).Where(row => row.Id == link).ExecuteDeleteAsync();
         if (deleted == 0)
         {
-            return TeamOutcome.NotFound;
+            return new Refusal.NotFound();
         }
 
         await DeletionLog.Add(context.Db, DeletionKind.ReportLink, link, context.Now);
         await context.WriteAuditEntry(
             TeamAction.WithdrewReport, link, new AuditDetails { Assessment = linkRow.AssessmentId });
-        return TeamOutcome.Succeeded;
+        return new Done();
     }
 
     internal static IQueryable<ReportLinkRow> QueryForTeam(TeamContext context)

@@ -57,13 +57,13 @@ public sealed class QuestionSets(
         }, cancel);
 
     /// <summary>Creates an empty question set.</summary>
-    public Task<TeamResult<Guid>> Create(
+    public Task<Result<Guid>> Create(
         Guid user, Guid teamId, string title, CancellationToken cancel = default) =>
-        authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Curate, async context =>
+        authorizer.Write<Guid>(user, teamId, TeamRight.Curate, async context =>
         {
             if (!IsValidTitle(title))
             {
-                return TeamOutcome.InvalidTitle;
+                return new TeamRefusal.InvalidTitle(MaxTitleLength);
             }
 
             return await Add(context, title, SetDefinition.Empty);
@@ -72,19 +72,19 @@ public sealed class QuestionSets(
     /// <summary>
     /// Merges an editor's changes with any made since their base draft, and saves unless they conflict.
     /// </summary>
-    public Task<TeamResult<SetSaveResult>> Merge(
+    public Task<Result<SetSaveResult>> Merge(
         Guid user, Guid teamId, Guid set, SetDraft basis, SetDraft changed, CancellationToken cancel = default) =>
-        authorizer.Write<TeamResult<SetSaveResult>>(user, teamId, TeamRight.Curate, async context =>
+        authorizer.Write<SetSaveResult>(user, teamId, TeamRight.Curate, async context =>
         {
             await context.Lock();
             if (!IsValidTitle(changed.Title))
             {
-                return TeamOutcome.InvalidTitle;
+                return new TeamRefusal.InvalidTitle(MaxTitleLength);
             }
 
             if (await QuerySet(context, set).SingleOrDefaultAsync() is not { } row)
             {
-                return TeamOutcome.NotFound;
+                return new Refusal.NotFound();
             }
 
             // The editor shows an empty set with one section, which isn't stored until it's first changed.
@@ -121,7 +121,7 @@ public sealed class QuestionSets(
     public async Task<SetCheck?> Publish(Guid user, Guid teamId, Guid set, CancellationToken cancel = default)
     {
         await PreloadQuestions(user, teamId, cancel);
-        return await authorizer.Write(user, teamId, TeamRight.Curate, async context =>
+        return await authorizer.WriteOrNull(user, teamId, TeamRight.Curate, async context =>
         {
             if (!await SetReviews.AreRequired(context))
             {
@@ -191,7 +191,7 @@ public sealed class QuestionSets(
     }
 
     /// <summary>Saves a validated title and a new draft.</summary>
-    internal static async Task<TeamOutcome> Update(TeamContext context, Guid set, string title, SetDefinition draft)
+    internal static async Task<Result<Done>> Update(TeamContext context, Guid set, string title, SetDefinition draft)
     {
         var name = title.Trim();
         var json = JsonSerializer.Serialize(draft);
@@ -201,7 +201,7 @@ public sealed class QuestionSets(
             .SetProperty(row => row.ChangedAt, context.Now)
             .SetProperty(row => row.ChangedBy, context.User)
             .SetProperty(row => row.IsInReview, false));
-        return updated == 1 ? TeamOutcome.Succeeded : TeamOutcome.NotFound;
+        return updated == 1 ? new Done() : new Refusal.NotFound();
     }
 
     /// <summary>Parses and caches the team's questions, which is too slow for the transaction that publishes.</summary>
@@ -243,16 +243,16 @@ public sealed class QuestionSets(
     }
 
     /// <summary>Creates and publishes a set of bank questions. A refusal adds nothing.</summary>
-    internal async Task<TeamResult<Guid>> PublishNew(TeamContext context, SetDraft draft)
+    internal async Task<Result<Guid>> PublishNew(TeamContext context, SetDraft draft)
     {
         if (!IsValidTitle(draft.Title))
         {
-            return TeamOutcome.InvalidTitle;
+            return new TeamRefusal.InvalidTitle(MaxTitleLength);
         }
 
         if (await SetReviews.AreRequired(context))
         {
-            return TeamOutcome.ApprovalRequired;
+            return new TeamRefusal.ApprovalRequired();
         }
 
         var stages = bank.MockQuestions.Where(draft.Definition.HasFixedQuestion);
@@ -260,7 +260,7 @@ public sealed class QuestionSets(
         var builder = SnapshotBuilder.Build(draft.Definition, [.. stages, .. bank.QuestionsWithRetired, .. reserved]);
         if (!builder.Faults.IsEmpty)
         {
-            return TeamOutcome.SetHasErrors;
+            return new TeamRefusal.SetHasErrors();
         }
 
         var set = await Add(context, draft.Title, draft.Definition);
@@ -269,17 +269,17 @@ public sealed class QuestionSets(
     }
 
     /// <summary>Returns the version that matches the draft, published now if necessary.</summary>
-    internal async Task<TeamResult<int>> EnsurePublished(TeamContext context, Guid set)
+    internal async Task<Result<int>> EnsurePublished(TeamContext context, Guid set)
     {
         var draft = await BuildSnapshot(context, set, CancellationToken.None);
         if (draft is null)
         {
-            return TeamOutcome.NotFound;
+            return new Refusal.NotFound();
         }
 
         if (!draft.Faults.IsEmpty)
         {
-            return TeamOutcome.SetHasErrors;
+            return new TeamRefusal.SetHasErrors();
         }
 
         var latest = await context.Db.SetVersions
@@ -291,11 +291,11 @@ public sealed class QuestionSets(
 
         if (await SetReviews.AreRequired(context))
         {
-            return TeamOutcome.ApprovalRequired;
+            return new TeamRefusal.ApprovalRequired();
         }
 
         var check = await Publish(context, set);
-        return check?.Version is { } number ? number : TeamOutcome.SetHasErrors;
+        return check?.Version is { } number ? number : new TeamRefusal.SetHasErrors();
     }
 
     /// <summary>Queries one of the team's sets.</summary>

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Data.Hiring.Sets;
 
 /// <summary>A difference between two versions of a question set.</summary>
-public abstract record SetChange
+public closed record SetChange
 {
     /// <summary>Lists the changes between two versions: sections, questions, order, and exclusion groups.</summary>
     public static ImmutableArray<SetChange> Between(SetSnapshot before, SetSnapshot after)
@@ -151,6 +151,5 @@ public sealed record SetEntry(string Section, double Points, SetPart Part, strin
     {
         FixedPart question => question.Question,
         DrawnPart draw => $"draw {draw.ReservedPool ?? draw.Topic}",
-        _ => "",
     };
 }

@@ -27,7 +27,6 @@ public sealed record SetDefinition(
     {
         FixedPart { Question: var id } => id == question.Id,
         DrawnPart draw => draw.Matches(question),
-        _ => false,
     });
 
     /// <summary>Determines whether a question is fixed in the set, so that every candidate gets it.</summary>

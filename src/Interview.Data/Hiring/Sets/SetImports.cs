@@ -10,8 +10,8 @@ public sealed class SetImports(TeamAuthorizer authorizer)
     /// <summary>Adds a set that has no new questions.</summary>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>The ID of the set.</returns>
-    public Task<TeamResult<Guid>> Save(Guid user, Guid teamId, SetDraft imported, CancellationToken cancel = default) =>
-        authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Curate, async context =>
+    public Task<Result<Guid>> Save(Guid user, Guid teamId, SetDraft imported, CancellationToken cancel = default) =>
+        authorizer.Write<Guid>(user, teamId, TeamRight.Curate, async context =>
         {
             var set = new ImportedSet(imported);
             return await FindRefusal(context, set) is { } refusal
@@ -19,15 +19,15 @@ public sealed class SetImports(TeamAuthorizer authorizer)
                 : (await Save(context, set, questionCount: 0)).Id;
         }, cancel);
 
-    internal static async Task<TeamOutcome?> FindRefusal(TeamContext context, ImportedSet set)
+    internal static async Task<Refusal?> FindRefusal(TeamContext context, ImportedSet set)
     {
         if (!QuestionSets.IsValidTitle(set.Draft.Title))
         {
-            return TeamOutcome.InvalidTitle;
+            return new TeamRefusal.InvalidTitle(QuestionSets.MaxTitleLength);
         }
 
         var isCurrent = set.Replaces is not { } old || Has(await Find(context, old.Id), old.Title, old.Draft);
-        return isCurrent ? null : TeamOutcome.EditConflict;
+        return isCurrent ? null : new TeamRefusal.EditConflict();
     }
 
     internal static async Task<SavedSet> Save(TeamContext context, ImportedSet set, int questionCount)

@@ -8,13 +8,13 @@ namespace Interview.Data.Hiring.Sets;
 public sealed class SetLifecycle(TeamAuthorizer authorizer)
 {
     /// <summary>Copies a set's rows, but not its candidates or approval. Both sets ask the same questions.</summary>
-    public Task<TeamResult<Guid>> Duplicate(
+    public Task<Result<Guid>> Duplicate(
         Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
-        authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Curate, async context =>
+        authorizer.Write<Guid>(user, teamId, TeamRight.Curate, async context =>
         {
             if (await QuestionSets.QuerySet(context, set).SingleOrDefaultAsync() is not { } row)
             {
-                return TeamOutcome.NotFound;
+                return new Refusal.NotFound();
             }
 
             var title = $"{row.Title} (copy)";
@@ -23,7 +23,7 @@ public sealed class SetLifecycle(TeamAuthorizer authorizer)
         }, cancel);
 
     /// <summary>Archives or restores a set. Those who are already invited can take their test either way.</summary>
-    public Task<TeamOutcome> SetArchived(
+    public Task<Result<Done>> SetArchived(
         Guid user, Guid teamId, Guid set, bool isArchived, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
@@ -31,7 +31,7 @@ public sealed class SetLifecycle(TeamAuthorizer authorizer)
             var query = QuestionSets.QuerySet(context, set);
             if (await query.SingleOrDefaultAsync() is not { } stored)
             {
-                return TeamOutcome.NotFound;
+                return new Refusal.NotFound();
             }
 
             if (stored.IsArchived != isArchived)
@@ -41,27 +41,27 @@ public sealed class SetLifecycle(TeamAuthorizer authorizer)
                 await context.WriteAuditEntry(action, set, stored.Title);
             }
 
-            return TeamOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     /// <summary>Deletes a set that has no test or interview. Its questions stay.</summary>
-    public Task<TeamOutcome> Delete(Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
+    public Task<Result<Done>> Delete(Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
             await context.Lock();
             if (await QuestionSets.QuerySet(context, set).SingleOrDefaultAsync() is not { } row)
             {
-                return TeamOutcome.NotFound;
+                return new Refusal.NotFound();
             }
 
             if (!await TryDeleteUnused(context.Db, set))
             {
-                return TeamOutcome.SetInUse;
+                return new TeamRefusal.SetInUse();
             }
 
             await DeletionLog.Add(context.Db, DeletionKind.QuestionSet, set, context.Now);
             await context.WriteAuditEntry(TeamAction.DeletedSet, set, row.Title);
-            return TeamOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     internal static async Task<bool> TryDeleteUnused(InterviewDb db, Guid set)

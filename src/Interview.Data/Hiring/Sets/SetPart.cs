@@ -6,7 +6,7 @@ namespace Interview.Data.Hiring.Sets;
 /// <summary>An entry in a section: a fixed question or a random draw.</summary>
 [JsonDerivedType(typeof(FixedPart), "question")]
 [JsonDerivedType(typeof(DrawnPart), "draw")]
-public abstract record SetPart
+public closed record SetPart
 {
     /// <summary>What each of its questions is worth, or null for the question's or section's points.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

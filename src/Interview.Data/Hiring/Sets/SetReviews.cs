@@ -36,7 +36,7 @@ public sealed class SetReviews(TeamAuthorizer authorizer, QuestionSets sets, Set
     /// </param>
     /// <param name="comment">The comment. Required only for <see cref="ReviewStep.Commented"/>.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public async Task<TeamOutcome> ApplyStep(
+    public async Task<Result<Done>> ApplyStep(
         Guid user,
         Guid teamId,
         Guid set,
@@ -63,11 +63,11 @@ public sealed class SetReviews(TeamAuthorizer authorizer, QuestionSets sets, Set
 
             if (await QuestionSets.QuerySet(context, set).SingleOrDefaultAsync() is not { } stored)
             {
-                return TeamOutcome.NotFound;
+                return new Refusal.NotFound();
             }
 
             var isUnchanged = HashForReview(stored) == contentHash;
-            return isUnchanged ? await SaveStep(context, stored, step, comment, plan) : TeamOutcome.EditConflict;
+            return isUnchanged ? await SaveStep(context, stored, step, comment, plan) : new TeamRefusal.EditConflict();
         }, cancel);
     }
 
@@ -104,49 +104,49 @@ public sealed class SetReviews(TeamAuthorizer authorizer, QuestionSets sets, Set
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Title, row => row.Title));
     }
 
-    private async Task<TeamOutcome> Publish(TeamContext context, QuestionSetRow set, SetUpdatePlan? plan)
+    private async Task<Result<Done>> Publish(TeamContext context, QuestionSetRow set, SetUpdatePlan? plan)
     {
         if (set.RequestedUpdate is null || !await context.QueryOpenTests(set.Id).AnyAsync())
         {
             var check = await sets.Publish(context, set.Id);
-            return check?.Version is null ? TeamOutcome.SetHasErrors : TeamOutcome.Succeeded;
+            return check?.Version is null ? new TeamRefusal.SetHasErrors() : new Done();
         }
 
         if (plan is null || plan.Request != SetUpdateRequest.Find(set))
         {
-            return TeamOutcome.EditConflict;
+            return new TeamRefusal.EditConflict();
         }
 
-        return (await planner.Commit(context, plan)).Outcome;
+        return (await planner.Commit(context, plan)).Map(_ => new Done());
     }
 
-    private async Task<TeamOutcome> SaveStep(
+    private async Task<Result<Done>> SaveStep(
         TeamContext context, QuestionSetRow set, ReviewStep step, string comment, SetUpdatePlan? plan)
     {
         if (step == ReviewStep.Published && set.ChangedBy == context.User)
         {
-            return TeamOutcome.SelfApproval;
+            return new TeamRefusal.SelfApproval();
         }
 
         var state = set.IsInReview ? TeamQuestionState.InReview : TeamQuestionState.Draft;
         if (step is not (ReviewStep.Commented or ReviewStep.SentBack or ReviewStep.Published)
             || TeamQuestionWorkflow.GetNextState(state, step, context.Role) is not { } next)
         {
-            return TeamOutcome.StepNotAllowed;
+            return new TeamRefusal.StepNotAllowed();
         }
 
         if (step == ReviewStep.Published)
         {
-            var outcome = await Publish(context, set, plan);
-            if (outcome != TeamOutcome.Succeeded)
+            var result = await Publish(context, set, plan);
+            if (result is not Done)
             {
-                return outcome;
+                return result;
             }
         }
 
         await QuestionSets.QuerySet(context, set.Id)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.IsInReview, next == TeamQuestionState.InReview));
         await TeamQuestionEvents.Add(context, set.Id, LinkKey.Hash(set.Draft), step, comment);
-        return TeamOutcome.Succeeded;
+        return new Done();
     }
 }

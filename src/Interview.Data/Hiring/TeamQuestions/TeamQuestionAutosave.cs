@@ -14,20 +14,20 @@ public sealed class TeamQuestionAutosave(
     private static readonly TimeSpan HistoryInterval = TimeSpan.FromMinutes(10);
 
     /// <summary>Saves a valid question, unless someone else has changed it. The call is idempotent.</summary>
-    public async Task<TeamOutcome> Save(Guid user, Guid teamId, AutosaveEdit edit, CancellationToken cancel = default)
+    public async Task<Result<Done>> Save(Guid user, Guid teamId, AutosaveEdit edit, CancellationToken cancel = default)
     {
         var question = edit.Question;
         if (!await proofs.AreValid(user, [question], cancel))
         {
-            return await authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
+            return await authorizer.Refuse(user, teamId, TeamRight.Curate, new TeamRefusal.InvalidExercise(), cancel);
         }
 
         return await authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
             var found = await FindUnchanged(context, question.Id, edit.Basis, question.Source);
-            if (found.Value is not { } row)
+            if (found is not OwnQuestionRow row)
             {
-                return found.Outcome;
+                return found.Refusal!;
             }
 
             await SetIncompleteSource(context, row, source: null);
@@ -37,20 +37,20 @@ public sealed class TeamQuestionAutosave(
 
     /// <summary>Keeps text that isn't a valid question beside the last text that was. The call is idempotent.</summary>
     /// <param name="basis">The <see cref="TeamQuestion.LatestSource"/> that the member edited.</param>
-    public Task<TeamOutcome> SaveIncomplete(
+    public Task<Result<Done>> SaveIncomplete(
         Guid user, Guid teamId, string id, string basis, string source, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
             var found = await FindUnchanged(context, id, basis, source);
-            if (found.Value is { } row)
+            if (found is OwnQuestionRow row)
             {
                 await SetIncompleteSource(context, row, source == row.Source ? null : source);
             }
 
-            return found.Outcome;
+            return found.Map(_ => new Done());
         }, cancel);
 
-    private static async Task<TeamResult<OwnQuestionRow>> FindUnchanged(
+    private static async Task<Result<OwnQuestionRow>> FindUnchanged(
         TeamContext context, string id, string basis, string source)
     {
         await context.Lock();
@@ -59,22 +59,22 @@ public sealed class TeamQuestionAutosave(
             .SingleOrDefaultAsync(row => row.Id == key);
         if (stored is null || stored.State == TeamQuestionState.Retired)
         {
-            return TeamOutcome.NotFound;
+            return new Refusal.NotFound();
         }
 
         var latest = stored.IncompleteSource ?? stored.Source;
-        return latest == basis || latest == source ? stored : TeamOutcome.EditConflict;
+        return latest == basis || latest == source ? stored : new TeamRefusal.EditConflict();
     }
 
     private static Task<int> SetIncompleteSource(TeamContext context, OwnQuestionRow stored, string? source) =>
         TeamQuestionStore.QueryRows(context).Where(row => row.Id == stored.Id)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.IncompleteSource, source));
 
-    private async Task<TeamOutcome> SaveText(TeamContext context, OwnQuestionRow stored, AutosaveEdit edit)
+    private async Task<Result<Done>> SaveText(TeamContext context, OwnQuestionRow stored, AutosaveEdit edit)
     {
         if (stored.ContentHash == edit.Question.ContentHash || await TryContinueEdit(context, stored, edit))
         {
-            return TeamOutcome.Succeeded;
+            return new Done();
         }
 
         return await questionStore.SaveAndAudit(context, edit.Question);

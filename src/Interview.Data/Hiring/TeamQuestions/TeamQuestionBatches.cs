@@ -13,12 +13,12 @@ public sealed class TeamQuestionBatches(
 {
     /// <summary>Updates questions, and adds those that the team doesn't have yet.</summary>
     /// <returns>The team's ID for each question, in order.</returns>
-    public async Task<TeamResult<IReadOnlyList<string>>> Save(
+    public async Task<Result<IReadOnlyList<string>>> Save(
         Guid user, Guid teamId, ImmutableArray<TeamQuestionEdit> edits, CancellationToken cancel = default)
     {
         if (!await proofs.AreValid(user, edits.Select(edit => edit.Question), cancel))
         {
-            return await authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
+            return await authorizer.Refuse(user, teamId, TeamRight.Curate, new TeamRefusal.InvalidExercise(), cancel);
         }
 
         return await authorizer.Write(
@@ -26,13 +26,13 @@ public sealed class TeamQuestionBatches(
     }
 
     /// <summary>Retires questions, including drafts, unless one has changed since the member saw it.</summary>
-    public Task<TeamOutcome> Retire(
+    public Task<Result<Done>> Retire(
         Guid user, Guid teamId, ImmutableArray<Question> questions, CancellationToken cancel = default) =>
         authorizer.Write(
             user, teamId, TeamRight.Curate, context => SetState(context, questions, TeamQuestionState.Retired), cancel);
 
     /// <summary>Publishes questions, including retired ones, unless the team requires approval.</summary>
-    public Task<TeamOutcome> Publish(
+    public Task<Result<Done>> Publish(
         Guid user, Guid teamId, ImmutableArray<Question> questions, CancellationToken cancel = default) =>
         authorizer.Write(
             user,
@@ -42,7 +42,7 @@ public sealed class TeamQuestionBatches(
             cancel);
 
     /// <summary>Saves edits, with a comment for each question's history.</summary>
-    internal async Task<TeamResult<IReadOnlyList<string>>> Save(
+    internal async Task<Result<IReadOnlyList<string>>> Save(
         TeamContext context, ImmutableArray<TeamQuestionEdit> edits, string comment)
     {
         await context.Lock();
@@ -52,15 +52,15 @@ public sealed class TeamQuestionBatches(
         updates.RemoveAll(edit => GetStoredHash(edit) == edit.Question.ContentHash);
         if (updates.Exists(edit => GetStoredHash(edit) != edit.Basis))
         {
-            return TeamOutcome.EditConflict;
+            return new TeamRefusal.EditConflict();
         }
 
         var updated = updates.ConvertAll(edit => edit.Question);
         var (added, idsByText) = DeduplicateNewQuestions(edits, rows, updated);
-        var outcome = await questionStore.Save(context, [.. updated, .. added], comment);
-        if (outcome != TeamOutcome.Succeeded)
+        var result = await questionStore.Save(context, [.. updated, .. added], comment);
+        if (result is Refusal refusal)
         {
-            return outcome;
+            return refusal;
         }
 
         if (!await TeamQuestionStore.RequiresApproval(context))
@@ -73,7 +73,7 @@ public sealed class TeamQuestionBatches(
             await context.Db.SaveChangesAsync();
         }
 
-        return new(outcome, [.. edits.Select(GetSavedId)]);
+        return edits.Select(GetSavedId).ToList();
 
         string? GetStoredHash(TeamQuestionEdit edit) => rows.GetValueOrDefault(edit.Question.Id)?.ContentHash;
 
@@ -104,7 +104,7 @@ public sealed class TeamQuestionBatches(
         return (added, idsByText);
     }
 
-    private async Task<TeamOutcome> SetState(
+    private async Task<Result<Done>> SetState(
         TeamContext context, ImmutableArray<Question> questions, TeamQuestionState state)
     {
         await context.Lock();
@@ -113,12 +113,12 @@ public sealed class TeamQuestionBatches(
         var rows = await query.ToDictionaryAsync(row => OwnQuestions.FormatId(row.Id), StringComparer.Ordinal);
         if (questions.Any(question => rows.GetValueOrDefault(question.Id)?.ContentHash != question.ContentHash))
         {
-            return rows.Count < keys.Count ? TeamOutcome.NotFound : TeamOutcome.EditConflict;
+            return rows.Count < keys.Count ? new Refusal.NotFound() : new TeamRefusal.EditConflict();
         }
 
         if (state == TeamQuestionState.Published && await TeamQuestionStore.RequiresApproval(context))
         {
-            return TeamOutcome.ApprovalRequired;
+            return new TeamRefusal.ApprovalRequired();
         }
 
         var step = state == TeamQuestionState.Retired ? ReviewStep.Retired : ReviewStep.Published;
@@ -136,7 +136,7 @@ public sealed class TeamQuestionBatches(
         }
 
         await context.Db.SaveChangesAsync();
-        return TeamOutcome.Succeeded;
+        return new Done();
     }
 
     private static void Audit(TeamContext context, TeamAction action, Question question) => context.AddAuditEntry(

@@ -33,13 +33,13 @@ public sealed class TeamQuestionHistories(TeamAuthorizer authorizer, OwnQuestion
 
     /// <summary>Makes an earlier text the current one, as a new edit. The call is idempotent.</summary>
     /// <param name="basis">The <see cref="TeamQuestion.LatestSource"/> that the member saw.</param>
-    public async Task<TeamOutcome> Restore(
+    public async Task<Result<Done>> Restore(
         Guid user, Guid teamId, string id, string basis, string contentHash, CancellationToken cancel = default)
     {
         var source = (await ListTexts(user, teamId, id, cancel))?.GetValueOrDefault(contentHash);
         if (source is null || own.Parse(id, source).Question is not { } question)
         {
-            return TeamOutcome.NotFound;
+            return new Refusal.NotFound();
         }
 
         var edit = new AutosaveEdit(basis, question, OpenedAt: DateTimeOffset.MaxValue);

@@ -20,7 +20,7 @@ public sealed class TeamQuestionImports(
     /// <param name="importedSet">
     /// The set that comes with the questions, if any. It names them by their edits' IDs.
     /// </param>
-    public async Task<TeamResult<TeamQuestionImport>> Save(
+    public async Task<Result<TeamQuestionImport>> Save(
         Guid user,
         Guid teamId,
         string? fileName,
@@ -30,7 +30,7 @@ public sealed class TeamQuestionImports(
     {
         if (!await proofs.AreValid(user, edits.Select(edit => edit.Question), cancel))
         {
-            return await authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
+            return await authorizer.Refuse(user, teamId, TeamRight.Curate, new TeamRefusal.InvalidExercise(), cancel);
         }
 
         var comment = fileName is { Length: <= MaxFileNameLength } ? FileCommentPrefix + fileName : "";
@@ -42,7 +42,7 @@ public sealed class TeamQuestionImports(
     /// Restores what an import updated and removes what it added, unless any of it has changed since.
     /// </summary>
     /// <returns>The number of added questions that were retired instead, because they're already in use.</returns>
-    public Task<TeamResult<int>> Undo(
+    public Task<Result<int>> Undo(
         Guid user, Guid teamId, TeamQuestionImport import, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Curate, context => Undo(context, import), cancel);
 
@@ -66,7 +66,7 @@ public sealed class TeamQuestionImports(
     private static string? ParseFileName(string comment) =>
         comment.StartsWith(FileCommentPrefix, StringComparison.Ordinal) ? comment[FileCommentPrefix.Length..] : null;
 
-    private async Task<TeamResult<TeamQuestionImport>> Save(
+    private async Task<Result<TeamQuestionImport>> Save(
         TeamContext context, ImmutableArray<TeamQuestionEdit> edits, ImportedSet? set, string comment)
     {
         await context.Lock();
@@ -77,9 +77,9 @@ public sealed class TeamQuestionImports(
 
         var previous = await TeamQuestionStore.QueryRows(context).AsNoTracking().ToDictionaryAsync(row => row.Id);
         var saved = await batches.Save(context, edits, comment);
-        if (saved.Value is not { } ids)
+        if (saved is not IReadOnlyList<string> ids)
         {
-            return saved.Outcome;
+            return saved.Refusal!;
         }
 
         var changes = ImmutableArray.CreateBuilder<ImportedTeamQuestion>();
@@ -104,30 +104,30 @@ public sealed class TeamQuestionImports(
         };
     }
 
-    private async Task<TeamResult<int>> Undo(TeamContext context, TeamQuestionImport import)
+    private async Task<Result<int>> Undo(TeamContext context, TeamQuestionImport import)
     {
         if (import.TeamId != context.TeamId)
         {
-            return TeamOutcome.NotFound;
+            return new Refusal.NotFound();
         }
 
         await context.Lock();
         var rows = await TeamQuestionStore.QueryRows(context).AsNoTracking().ToDictionaryAsync(row => row.Id);
         if (import.Changes.Any(change => rows.GetValueOrDefault(change.Key)?.ContentHash != change.ContentHash))
         {
-            return TeamOutcome.EditConflict;
+            return new TeamRefusal.EditConflict();
         }
 
         if (import.Changes.Any(change => rows[change.Key].IncompleteSource is not null))
         {
-            return TeamOutcome.QuestionIncomplete;
+            return new TeamRefusal.QuestionIncomplete();
         }
 
         if (import.Set is { } set)
         {
             if (!await SetImports.CanUndo(context, set))
             {
-                return TeamOutcome.EditConflict;
+                return new TeamRefusal.EditConflict();
             }
 
             await SetImports.Undo(context, set);

@@ -42,12 +42,12 @@ public sealed class TeamQuestionStore(
     /// <summary>Creates or updates a question. A coding exercise must pass the judge's validation.</summary>
     /// <param name="question">The question parsed by <see cref="OwnQuestions"/>.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public async Task<TeamOutcome> Save(
+    public async Task<Result<Done>> Save(
         Guid user, Guid teamId, Question question, CancellationToken cancel = default)
     {
         if (!await proofs.AreValid(user, [question], cancel))
         {
-            return await authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
+            return await authorizer.Refuse(user, teamId, TeamRight.Curate, new TeamRefusal.InvalidExercise(), cancel);
         }
 
         return await authorizer.Write(
@@ -58,12 +58,12 @@ public sealed class TeamQuestionStore(
     /// <param name="basis">The content hash of the text that the member began with.</param>
     /// <param name="question">The new text.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public async Task<TeamOutcome> Replace(
+    public async Task<Result<Done>> Replace(
         Guid user, Guid teamId, string basis, Question question, CancellationToken cancel = default)
     {
         if (!await proofs.AreValid(user, [question], cancel))
         {
-            return await authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
+            return await authorizer.Refuse(user, teamId, TeamRight.Curate, new TeamRefusal.InvalidExercise(), cancel);
         }
 
         return await authorizer.Write(user, teamId, TeamRight.Curate, async context =>
@@ -73,7 +73,7 @@ public sealed class TeamQuestionStore(
             var stored = QueryRows(context).Where(row => row.Id == key);
             if (!await stored.AnyAsync(row => row.ContentHash == basis))
             {
-                return await stored.AnyAsync() ? TeamOutcome.EditConflict : TeamOutcome.NotFound;
+                return await stored.AnyAsync() ? new TeamRefusal.EditConflict() : new Refusal.NotFound();
             }
 
             return await SaveAndAudit(context, question);
@@ -90,7 +90,7 @@ public sealed class TeamQuestionStore(
     /// <param name="step">Any but <see cref="ReviewStep.Written"/>.</param>
     /// <param name="comment">The comment. Required only for <see cref="ReviewStep.Commented"/>.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<TeamOutcome> ApplyStep(
+    public Task<Result<Done>> ApplyStep(
         Guid user,
         Guid teamId,
         string id,
@@ -109,34 +109,34 @@ public sealed class TeamQuestionStore(
             var item = await QueryRows(context).SingleOrDefaultAsync(row => row.Id == key);
             if (item?.State is not { } state)
             {
-                return TeamOutcome.NotFound;
+                return new Refusal.NotFound();
             }
 
             if (item.ContentHash != contentHash)
             {
-                return TeamOutcome.EditConflict;
+                return new TeamRefusal.EditConflict();
             }
 
             var next = await GetNextState(context, item, state, step);
-            if (!next.Succeeded)
+            if (next is not TeamQuestionState nextState)
             {
-                return next.Outcome;
+                return next.Refusal!;
             }
 
-            return await SaveStep(context, item, step, next.Value, comment);
+            return await SaveStep(context, item, step, nextState, comment);
         }, cancel);
 
     /// <summary>Publishes all drafts and questions in review, unless the team requires approval.</summary>
     /// <returns>The number of questions published.</returns>
-    public Task<TeamResult<int>> PublishWaiting(Guid user, Guid teamId, CancellationToken cancel = default) =>
-        authorizer.Write<TeamResult<int>>(user, teamId, TeamRight.Curate, async context =>
+    public Task<Result<int>> PublishWaiting(Guid user, Guid teamId, CancellationToken cancel = default) =>
+        authorizer.Write<int>(user, teamId, TeamRight.Curate, async context =>
         {
             await context.Lock();
             var waiting = QueryRows(context)
                 .Where(row => row.State == TeamQuestionState.Draft || row.State == TeamQuestionState.InReview);
             if (await RequiresApproval(context))
             {
-                return TeamOutcome.ApprovalRequired;
+                return new TeamRefusal.ApprovalRequired();
             }
 
             if (!await waiting.AnyAsync())
@@ -160,13 +160,13 @@ public sealed class TeamQuestionStore(
     /// <summary>
     /// Saves all of these questions, or none. They're drafts if the team requires approval, and otherwise published.
     /// </summary>
-    internal async Task<TeamOutcome> Save(
+    internal async Task<Result<Done>> Save(
         TeamContext context, IReadOnlyCollection<Question> questions, string comment = "")
     {
         var byKey = questions.ToLookup(question => OwnQuestions.ParseKey(question.Id));
         if (byKey.Any(group => group.Key is null || group.Count() > 1))
         {
-            return TeamOutcome.InvalidQuestionId;
+            return new TeamRefusal.InvalidQuestionId();
         }
 
         await context.Lock();
@@ -201,7 +201,7 @@ public sealed class TeamQuestionStore(
             await revisions.Save(context, known.Keys.Select(key => byKey[key].Single()));
         }
 
-        return TeamOutcome.Succeeded;
+        return new Done();
     }
 
     /// <summary>Calls <see cref="QuestionRevisions.Save"/> for the texts of rows that were just published.</summary>
@@ -235,57 +235,57 @@ public sealed class TeamQuestionStore(
     internal static Task<bool> RequiresApproval(TeamContext context) =>
         context.Db.Teams.AnyAsync(row => row.Id == context.TeamId && !row.SkipsQuestionApproval);
 
-    internal async Task<TeamOutcome> SaveAndAudit(TeamContext context, Question question)
+    internal async Task<Result<Done>> SaveAndAudit(TeamContext context, Question question)
     {
         if (OwnQuestions.ParseKey(question.Id) is not { } key)
         {
-            return TeamOutcome.InvalidQuestionId;
+            return new TeamRefusal.InvalidQuestionId();
         }
 
         var published = QueryRows(context).Where(
             row =>
                 row.Id == key && row.ContentHash == question.ContentHash && row.State == TeamQuestionState.Published);
         var wasPublished = await published.AnyAsync();
-        var outcome = await Save(context, [question]);
+        var result = await Save(context, [question]);
         if (!wasPublished && await published.AnyAsync())
         {
             await context.WriteAuditEntry(TeamAction.PublishedItem, key, question.Title);
         }
 
-        return outcome;
+        return result;
     }
 
-    private static async Task<TeamOutcome?> FindRefusal(TeamContext context, List<Guid> keys, List<Guid> added)
+    private static async Task<Refusal?> FindRefusal(TeamContext context, List<Guid> keys, List<Guid> added)
     {
         // An ID that belongs to another owner must look like any other missing question.
         if (added.Count > 0 && await context.Db.OwnQuestions.AnyAsync(row => added.Contains(row.Id)))
         {
-            return TeamOutcome.NotFound;
+            return new Refusal.NotFound();
         }
 
         if (added.Count > 0 && await QueryRows(context).CountAsync() + added.Count > OwnQuestions.MaxQuestions)
         {
-            return TeamOutcome.TooManyQuestions;
+            return new TeamRefusal.TooManyQuestions(OwnQuestions.MaxQuestions);
         }
 
         var isIncomplete = await QueryRows(context)
             .AnyAsync(row => keys.Contains(row.Id) && row.IncompleteSource != null);
-        return isIncomplete ? TeamOutcome.QuestionIncomplete : null;
+        return isIncomplete ? new TeamRefusal.QuestionIncomplete() : null;
     }
 
-    private static async Task<TeamResult<TeamQuestionState>> GetNextState(
+    private static async Task<Result<TeamQuestionState>> GetNextState(
         TeamContext context, OwnQuestionRow row, TeamQuestionState state, ReviewStep step)
     {
         var requiresApproval = await RequiresApproval(context);
         if (requiresApproval && step == ReviewStep.Published && await IsAuthor(context, row))
         {
-            return TeamOutcome.SelfApproval;
+            return new TeamRefusal.SelfApproval();
         }
 
         var next = requiresApproval
             ? TeamQuestionWorkflow.GetNextState(state, step, context.Role)
             : TeamQuestionWorkflow.GetNextStateWithoutApproval(state, step, context.Role);
-        return next is null ? TeamOutcome.StepNotAllowed : next.Value;
+        return next is null ? new TeamRefusal.StepNotAllowed() : next.Value;
     }
 
     private static Task<bool> IsAuthor(TeamContext context, OwnQuestionRow row) =>
@@ -310,7 +310,7 @@ public sealed class TeamQuestionStore(
         context.Db.Entry(row).State = isNew ? EntityState.Added : EntityState.Modified;
     }
 
-    private async Task<TeamOutcome> SaveStep(
+    private async Task<Result<Done>> SaveStep(
         TeamContext context, OwnQuestionRow item, ReviewStep step, TeamQuestionState next, string comment)
     {
         if (step == ReviewStep.SentToReview && own.ToQuestion(item) is { } question)
@@ -324,7 +324,7 @@ public sealed class TeamQuestionStore(
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.State, next));
         if (updated == 0)
         {
-            return TeamOutcome.EditConflict;
+            return new TeamRefusal.EditConflict();
         }
 
         await TeamQuestionEvents.Add(context, item.Id, item.ContentHash, step, comment);
@@ -339,7 +339,7 @@ public sealed class TeamQuestionStore(
             await context.WriteAuditEntry(action, item.Id, ToTeamQuestion(item)?.Question.Title ?? "");
         }
 
-        return TeamOutcome.Succeeded;
+        return new Done();
     }
 
     private TeamQuestion? ToTeamQuestion(OwnQuestionRow row)

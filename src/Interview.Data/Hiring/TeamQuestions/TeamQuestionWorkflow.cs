@@ -23,16 +23,16 @@ internal static class TeamQuestionWorkflow
         };
 
     /// <summary>Returns why a step's comment is refused, or null if it's valid.</summary>
-    public static TeamOutcome? FindCommentRefusal(ReviewStep step, string comment)
+    public static Refusal? FindCommentRefusal(ReviewStep step, string comment)
     {
         if (comment.Length > TeamQuestionStore.MaxCommentLength)
         {
-            return TeamOutcome.CommentTooLong;
+            return new TeamRefusal.CommentTooLong(TeamQuestionStore.MaxCommentLength);
         }
 
         if (step == ReviewStep.Commented && string.IsNullOrWhiteSpace(comment))
         {
-            return TeamOutcome.CommentRequired;
+            return new TeamRefusal.CommentRequired();
         }
 
         return null;

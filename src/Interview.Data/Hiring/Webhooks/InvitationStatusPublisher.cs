@@ -40,6 +40,6 @@ public sealed class InvitationStatusPublisher(
             || (row.PublishedStatus == InvitationStatus.Expired && open.Contains(row.AssessmentId)));
     }
 
-    private Task<TeamResult<Invitation>> Publish(InterviewDb db, Guid id) => InvitationStore.Apply(
+    private Task<Result<Invitation>> Publish(InterviewDb db, Guid id) => InvitationStore.Apply(
         db, db.Candidates.Where(row => row.Id == id), time.GetNow(), invitation => invitation.PublishStatus());
 }

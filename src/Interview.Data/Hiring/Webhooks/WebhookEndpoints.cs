@@ -21,18 +21,18 @@ public sealed class WebhookEndpoints(TeamAuthorizer authorizer)
     private const int SecretBytes = 32;
 
     /// <summary>Adds a webhook endpoint.</summary>
-    public Task<TeamResult<NewWebhook>> Add(
+    public Task<Result<NewWebhook>> Add(
         Guid user, Guid teamId, string address, CancellationToken cancel = default) =>
-        authorizer.Write<TeamResult<NewWebhook>>(user, teamId, TeamRight.Manage, async context =>
+        authorizer.Write<NewWebhook>(user, teamId, TeamRight.Manage, async context =>
         {
             if (address.Length > MaxUrlLength || !Uri.IsWellFormedUriString(address, UriKind.Absolute))
             {
-                return TeamOutcome.InvalidUrl;
+                return new TeamRefusal.InvalidUrl(MaxUrlLength);
             }
 
             if (await QueryWebhooks(context).CountAsync() >= MaxEndpoints)
             {
-                return TeamOutcome.TooManyWebhooks;
+                return new TeamRefusal.TooManyWebhooks(MaxEndpoints);
             }
 
             var secret = SecretPrefix + Convert.ToBase64String(RandomNumberGenerator.GetBytes(SecretBytes));
@@ -59,7 +59,7 @@ public sealed class WebhookEndpoints(TeamAuthorizer authorizer)
                 .ToListAsync(cancel), cancel);
 
     /// <summary>Deletes a webhook endpoint, along with its past and pending deliveries.</summary>
-    public Task<TeamOutcome> Remove(Guid user, Guid teamId, Guid webhook, CancellationToken cancel = default) =>
+    public Task<Result<Done>> Remove(Guid user, Guid teamId, Guid webhook, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Manage, context => Remove(context, webhook), cancel);
 
     /// <summary>Lists the most recent deliveries across a team's endpoints, newest first.</summary>
@@ -86,7 +86,7 @@ public sealed class WebhookEndpoints(TeamAuthorizer authorizer)
                 .ToListAsync(cancel), cancel);
 
     /// <summary>Requeues a delivery with its retry count reset, even if it was already delivered.</summary>
-    public Task<TeamOutcome> SendAgain(
+    public Task<Result<Done>> SendAgain(
         Guid user, Guid teamId, Guid delivery, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Manage, async context =>
         {
@@ -97,12 +97,12 @@ public sealed class WebhookEndpoints(TeamAuthorizer authorizer)
                     .SetProperty(row => row.DueAt, context.Now)
                     .SetProperty(row => row.Tries, 0)
                     .SetProperty(row => row.DeliveredAt, (DateTimeOffset?)null));
-            return updated == 1 ? TeamOutcome.Succeeded : TeamOutcome.NotFound;
+            return updated == 1 ? new Done() : new Refusal.NotFound();
         }, cancel);
 
     /// <summary>Creates a test delivery with no candidate data. The caller sends it and records the outcome.</summary>
     public Task<DueDelivery?> Test(Guid user, Guid teamId, Guid webhook, CancellationToken cancel = default) =>
-        authorizer.Write(user, teamId, TeamRight.Manage, async context =>
+        authorizer.WriteOrNull(user, teamId, TeamRight.Manage, async context =>
         {
             if (await QueryWebhooks(context).SingleOrDefaultAsync(row => row.Id == webhook) is not { } found)
             {
@@ -116,22 +116,22 @@ public sealed class WebhookEndpoints(TeamAuthorizer authorizer)
             return new DueDelivery(test.Id, found.Address, found.Secret, test.Body);
         }, cancel);
 
-    internal static async Task<TeamOutcome> Remove(TeamContext context, Guid webhook)
+    internal static async Task<Result<Done>> Remove(TeamContext context, Guid webhook)
     {
         if (await QueryWebhooks(context).SingleOrDefaultAsync(row => row.Id == webhook) is not { } found)
         {
-            return TeamOutcome.NotFound;
+            return new Refusal.NotFound();
         }
 
         var deleted = await QueryWebhooks(context).Where(row => row.Id == webhook).ExecuteDeleteAsync();
         if (deleted == 0)
         {
-            return TeamOutcome.NotFound;
+            return new Refusal.NotFound();
         }
 
         await DeletionLog.Add(context.Db, DeletionKind.Webhook, webhook, context.Now);
         await context.WriteAuditEntry(TeamAction.RemovedWebhook, webhook, new Uri(found.Address).Host);
-        return TeamOutcome.Succeeded;
+        return new Done();
     }
 
     internal static IQueryable<WebhookRow> QueryWebhooks(TeamContext context) =>

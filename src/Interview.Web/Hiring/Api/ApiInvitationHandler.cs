@@ -41,7 +41,11 @@ internal sealed class ApiInvitationHandler(
         }
 
         var result = await invitations.Invite(caller.Key, caller.Team, foundAssessment.Id, invitationRequest);
-        return result.Value is { } answer ? ToResult(answer, assessment, people, request) : ToProblem(result.Outcome);
+        return result switch
+        {
+            InvitationAnswer answer => ToResult(answer, assessment, people, request),
+            Refusal refusal => ToProblem(refusal),
+        };
     }
 
     private Results<Created<InvitedCandidates>, ProblemHttpResult> ToResult(
@@ -76,8 +80,8 @@ internal sealed class ApiInvitationHandler(
         ];
     }
 
-    private static ProblemHttpResult ToProblem(TeamOutcome refusal) => refusal == TeamOutcome.SetArchived
-        ? ApiProblems.Create(TeamRefusals.GetStatusCode(refusal), TeamRefusals.DescribeForTeam(refusal))
+    private static ProblemHttpResult ToProblem(Refusal refusal) => refusal is TeamRefusal.SetArchived
+        ? ApiProblems.Create(StatusCodes.Status409Conflict, refusal.Message)
         : ApiProblems.NotFound("assessment");
 
     private static ProblemHttpResult ToProblem(InvitationAnswer answer)

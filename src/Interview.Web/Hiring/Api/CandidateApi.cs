@@ -81,7 +81,7 @@ internal static class CandidateApi
         // A request that names one candidate's deadline is its own confirmation.
         var result = await editor.UpdateInvitation(
             key, team, candidate, body.ExtraMinutes, body.Deadline, mayShorten: true);
-        return ToResult(result.Outcome);
+        return ToResult(result.Refusal);
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Withdraw(
@@ -92,24 +92,18 @@ internal static class CandidateApi
             return ApiProblems.NotFound("candidate");
         }
 
-        return ToResult(await candidates.Withdraw(caller.Key, caller.Team, candidate, cancel));
+        var result = await candidates.Withdraw(caller.Key, caller.Team, candidate, cancel);
+        return ToResult(result.Refusal);
     }
 
-    private static Results<NoContent, ProblemHttpResult> ToResult(TeamOutcome outcome)
+    private static Results<NoContent, ProblemHttpResult> ToResult(Refusal? refusal) => refusal switch
     {
-        if (outcome == TeamOutcome.Succeeded)
-        {
-            return TypedResults.NoContent();
-        }
-
-        if (outcome == TeamOutcome.NotFound)
-        {
-            return ApiProblems.NotFound("candidate");
-        }
-
-        var status = TeamRefusals.GetStatusCode(outcome);
-        return ApiProblems.Create(status, TeamRefusals.DescribeForTeam(outcome));
-    }
+        null => TypedResults.NoContent(),
+        Refusal.NotFound => ApiProblems.NotFound("candidate"),
+        TeamRefusal.InvalidMinutes or TeamRefusal.InvalidDeadline =>
+            ApiProblems.Create(StatusCodes.Status400BadRequest, refusal.Message),
+        _ => ApiProblems.Create(StatusCodes.Status409Conflict, refusal.Message),
+    };
 }
 
 /// <summary>The request body for updating a candidate.</summary>

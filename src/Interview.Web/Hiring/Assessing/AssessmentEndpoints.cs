@@ -1,10 +1,9 @@
 using Interview.Data.Hiring;
 using Interview.Data.Hiring.Assessing;
 using Interview.Data.Visitors;
-using Interview.Web.Accounts.Forms;
 using Interview.Web.Shared;
+using Interview.Web.Shared.Errors;
 using Interview.Web.Shared.Visitors;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Hiring.Assessing;
@@ -22,7 +21,6 @@ internal static class AssessmentEndpoints
 
     public static void MapAssessmentEndpoints(this IEndpointRouteBuilder routes)
     {
-        routes.MapPost("/assess/{key}/enroll", Enroll);
         routes.MapPost("/assess/{key}/start", Start);
         routes.MapPost("/assess/{key}/move", Continue);
         routes.MapPost("/assess/{key}/delete", RequestDeletion);
@@ -33,36 +31,20 @@ internal static class AssessmentEndpoints
     /// <param name="key">The secret part of the link.</param>
     public static string GetUrl(string key) => $"/assess/{Uri.EscapeDataString(key)}";
 
-    private static RedirectHttpResult Redirect(string key, TeamOutcome outcome) => TypedResults.LocalRedirect(
-        outcome == TeamOutcome.Succeeded ? GetUrl(key) : $"{GetUrl(key)}?problem={outcome}");
-
-    /// <summary>Enrolls a candidate through the public link, and redirects to their personal link.</summary>
-    private static async Task<IResult> Enroll(
-        string key,
-        [FromForm] string? name,
-        [FromForm] string? email,
-        AssessmentLinks links,
-        VisitorAccounts visitors,
-        HttpContext context)
-    {
-        if (!EmailedNames.IsPlain(name) || name.Length > MaxNameLength || EmailAddress.Parse(email) is not { } address)
-        {
-            return Redirect(key, TeamOutcome.InvalidPerson);
-        }
-
-        var browser = await context.EnsureVisitor(visitors);
-        var personalKey = await links.Enroll(key, browser, name, address, context.RequestAborted);
-        return Redirect(personalKey.Value ?? key, personalKey.Outcome);
-    }
-
-    /// <summary>Starts the attempt's timer. On failure, the page shows the reason.</summary>
+    /// <summary>Starts the attempt's timer.</summary>
     private static async Task<IResult> Start(
         string key, [FromForm] string? extra, AssessmentSeats seats, VisitorAccounts visitors, HttpContext context)
     {
         var extraMinutes = FormText.ParseInt(extra) ?? 0;
         var browser = await context.EnsureVisitor(visitors);
         var started = await seats.Start(key, browser, extraMinutes, context.RequestAborted);
-        return Redirect(key, started.Outcome);
+        if (started is TeamRefusal.InvalidMinutes)
+        {
+            return new RefusalResult("The clock hasn't started. Check the terms and your time, and try again.");
+        }
+
+        // The link's page shows any other reason, such as a deadline that has passed.
+        return TypedResults.LocalRedirect(GetUrl(key));
     }
 
     /// <summary>Continues a running or reopened attempt in this browser, and ends it in the previous one.</summary>
@@ -70,8 +52,8 @@ internal static class AssessmentEndpoints
         string key, AssessmentSeats seats, VisitorAccounts visitors, HttpContext context)
     {
         var browser = await context.EnsureVisitor(visitors);
-        var continued = await seats.Continue(key, browser, context.RequestAborted);
-        return Redirect(key, continued.Outcome);
+        await seats.Continue(key, browser, context.RequestAborted);
+        return TypedResults.LocalRedirect(GetUrl(key));
     }
 
     /// <summary>Asks the team to delete the candidate's data.</summary>

@@ -1,5 +1,4 @@
 using Interview.Data.Emails;
-using Interview.Data.Hiring;
 using Interview.Data.Hiring.Messages;
 using Interview.Data.Hiring.Reports;
 using Interview.Web.Accounts.Emails;
@@ -39,7 +38,7 @@ internal sealed class DecisionEmails(DecisionMessages messages, EmailOutbox outb
     }
 
     /// <inheritdoc cref="DecisionMessages.Send"/>
-    public async Task<TeamResult<int>> Send(Guid user, Guid team, DecisionMailing letter)
+    public async Task<Result<int>> Send(Guid user, Guid team, DecisionMailing letter)
     {
         var sent = await messages.Send(user, team, letter with { CanEmail = CanSend });
         outbox.Signal();

@@ -21,21 +21,31 @@ internal sealed class DecisionSaver(CandidateLists lists, CandidateDecisions tes
 
         // A single stage can be decided before it's finished, because a candidate may not show up.
         var interviewIds = stages.OfType<InterviewStage>().Select(interview => interview.Id).ToList();
-        TeamOutcome outcome;
+        Result<Done> result;
         if (ids.Count != 1)
         {
-            outcome = await tests.DecideStages(
+            result = await tests.DecideStages(
                 user, team, [.. ids.Except(interviewIds)], interviewIds, decision, reason);
         }
         else if (interviewIds.Count == 0)
         {
-            outcome = await tests.Decide(user, team, ids[0], decision, reason);
+            result = await tests.Decide(user, team, ids[0], decision, reason);
         }
         else
         {
-            outcome = await interviews.Decide(user, team, ids, decision, reason);
+            result = await interviews.Decide(user, team, ids, decision, reason);
         }
 
-        return outcome == TeamOutcome.Succeeded ? null : TeamRefusals.DescribeForSelection(outcome);
+        return Describe(result.Refusal);
     }
+
+    /// <summary>Words a refusal for a selection of candidates, where one of them can be the cause.</summary>
+    private static string? Describe(Refusal? refusal) => refusal switch
+    {
+        Refusal.NotFound => "Nothing was saved: one of these candidates is no longer available.",
+        TeamRefusal.DataDeleted => "Nothing was saved: one of these candidates withdrew by deleting their data.",
+        TeamRefusal.NotStarted => "Nothing was saved: one of these candidates hasn't started yet.",
+        TeamRefusal.StillRunning => "Nothing was saved: one of these attempts is still running.",
+        _ => refusal?.Message,
+    };
 }

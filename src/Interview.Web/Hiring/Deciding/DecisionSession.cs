@@ -77,8 +77,8 @@ internal sealed class DecisionSession(
 
     public async Task<string?> Dismiss()
     {
-        var outcome = await messages.Dismiss(_request.User, _request.Team, _request.Stages, _request.Decision);
-        return outcome == TeamOutcome.Succeeded ? Finish(_request.Stages) : TeamRefusals.DescribeForTeam(outcome);
+        var result = await messages.Dismiss(_request.User, _request.Team, _request.Stages, _request.Decision);
+        return result is Refusal refusal ? refusal.Message : Finish(_request.Stages);
     }
 
     /// <summary>Saves the decision if it's new, and emails everyone who has an address.</summary>
@@ -91,12 +91,12 @@ internal sealed class DecisionSession(
         }
 
         var sent = await emails.Send(_request.User, _request.Team, letter);
-        if (!sent.Succeeded)
+        if (sent is Refusal refusal)
         {
-            return $"The decision is saved, but nothing was sent. {TeamRefusals.DescribeForTeam(sent.Outcome)}";
+            return $"The decision is saved, but nothing was sent. {refusal.Message}";
         }
 
-        return sent.Value == 0 ? Outdated : Finish(letter.Candidates);
+        return sent is 0 ? Outdated : Finish(letter.Candidates);
     }
 
     /// <summary>Saves the decision if it's new, and gives the member one person's message.</summary>
@@ -121,7 +121,7 @@ internal sealed class DecisionSession(
         }
 
         var saved = await messages.Send(_request.User, _request.Team, letter);
-        return saved.Succeeded ? Finish(letter.Candidates) : TeamRefusals.DescribeForTeam(saved.Outcome);
+        return saved is Refusal refusal ? refusal.Message : Finish(letter.Candidates);
     }
 
     private bool IsUntold(DecisionRecipient recipient)
@@ -142,7 +142,7 @@ internal sealed class DecisionSession(
         };
 
     private async Task<string?> Prepare(DecisionMailing letter) =>
-        letter.IsValid ? await Decide() : TeamRefusals.DescribeForTeam(TeamOutcome.InvalidMessage);
+        letter.IsValid ? await Decide() : new TeamRefusal.InvalidMessage(DecisionMessages.MaxMessageLength).Message;
 
     private async Task<string?> Decide()
     {

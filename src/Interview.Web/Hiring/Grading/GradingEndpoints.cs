@@ -27,18 +27,19 @@ internal static class GradingEndpoints
 
         if (grade.Comment?.Length > RubricGrade.MaxCommentLength)
         {
-            return new RefusalResult(TeamRefusals.DescribeForTeam(TeamOutcome.CommentTooLong), grade.Comment);
+            var refusal = new TeamRefusal.CommentTooLong(RubricGrade.MaxCommentLength);
+            return new RefusalResult(refusal.Message, grade.Comment);
         }
 
         var next =
             $"{GetAssessmentUrl(teamId, assessment)}/mark?question={Uri.EscapeDataString(input.Question ?? "")}";
-        var outcome = await grading.SaveGrade(context.GetMemberId(), teamId, assessment, attempt, grade);
-        if (outcome is TeamOutcome.GradeNotNeeded or TeamOutcome.InvalidGrades)
+        var result = await grading.SaveGrade(context.GetMemberId(), teamId, assessment, attempt, grade);
+        if (result is TeamRefusal.GradeNotNeeded or TeamRefusal.InvalidGrades)
         {
             return TypedResults.LocalRedirect($"{next}&late=yes");
         }
 
-        return outcome.RedirectOrNotFound(next);
+        return result.RedirectOrNotFound(next);
     }
 
     private static async Task<IResult> SetGrader(
@@ -54,8 +55,8 @@ internal static class GradingEndpoints
             return TypedResults.NotFound();
         }
 
-        var outcome = await teams.SetGrader(context.GetMemberId(), teamId, assessment, grader, grades == "on");
-        return outcome.RedirectOrNotFound($"{GetAssessmentUrl(teamId, assessment)}/marking");
+        var result = await teams.SetGrader(context.GetMemberId(), teamId, assessment, grader, grades == "on");
+        return result.RedirectOrNotFound($"{GetAssessmentUrl(teamId, assessment)}/marking");
     }
 
     private static async Task<IResult> SetReviewers(
@@ -66,8 +67,8 @@ internal static class GradingEndpoints
             return TypedResults.NotFound();
         }
 
-        var outcome = await teams.SetOneReviewer(context.GetMemberId(), teamId, assessment, reviewers == "1");
-        return outcome.RedirectOrNotFound($"{GetAssessmentUrl(teamId, assessment)}/marking");
+        var result = await teams.SetOneReviewer(context.GetMemberId(), teamId, assessment, reviewers == "1");
+        return result.RedirectOrNotFound($"{GetAssessmentUrl(teamId, assessment)}/marking");
     }
 
     private static string GetAssessmentUrl(Guid teamId, Guid assessment) =>

@@ -40,8 +40,8 @@ public sealed partial class ApiKeySection
         }
 
         var result = await Keys.Create(User, TeamId, Name ?? "", scopes);
-        _key = result.Value;
-        _problem = result.Succeeded ? null : TeamRefusals.DescribeForTeam(result.Outcome);
+        _key = result is string key ? key : null;
+        _problem = result.Refusal?.Message;
         await LoadData();
     }
 }

@@ -65,8 +65,8 @@ public sealed partial class IntegrationsPage
         }
 
         var result = await Connections.Connect(User, Id, tracker, BaseUrl, secret);
-        _key = result.Value;
-        _problem = result.Succeeded ? null : TeamRefusals.DescribeForTeam(result.Outcome);
+        _key = result is string key ? key : null;
+        _problem = result.Refusal?.Message;
         await LoadData();
     }
 }

@@ -50,14 +50,14 @@ public sealed partial class WebhookSection
         _address = Address ?? "";
         if (Addresses.Parse(_address) is not { } address)
         {
-            _problem = TeamRefusals.DescribeForTeam(TeamOutcome.InvalidUrl);
+            _problem = new TeamRefusal.InvalidUrl(WebhookEndpoints.MaxUrlLength).Message;
             return;
         }
 
         var result = await Webhooks.Add(User, TeamId, address.AbsoluteUri);
-        if (result.Value is not { } added)
+        if (result is not NewWebhook added)
         {
-            _problem = TeamRefusals.DescribeForTeam(result.Outcome);
+            _problem = result.Refusal?.Message;
             return;
         }
 

@@ -1,4 +1,3 @@
-using Interview.Data.Hiring;
 using Interview.Data.Hiring.Interviewing;
 using Interview.Data.Hiring.Members;
 using Interview.Web.Hiring.Reports;
@@ -27,15 +26,15 @@ internal static class LiveInterviewEndpoints
         LiveInterviewControls controls,
         HttpContext context)
     {
-        var outcome = await controls.SetPanel(context.GetMemberId(), teamId, interview, [.. panel ?? []]);
-        return outcome.RedirectOrNotFound(LiveInterviewText.GetUrl(teamId, interview));
+        var result = await controls.SetPanel(context.GetMemberId(), teamId, interview, [.. panel ?? []]);
+        return result.RedirectOrNotFound(LiveInterviewText.GetUrl(teamId, interview));
     }
 
     private static async Task<IResult> ReplaceLink(
         Guid teamId, Guid interview, LiveInterviewControls controls, HttpContext context)
     {
-        var outcome = await controls.ReplaceLink(context.GetMemberId(), teamId, interview);
-        return outcome.RedirectOrNotFound(LiveInterviewText.GetUrl(teamId, interview));
+        var result = await controls.ReplaceLink(context.GetMemberId(), teamId, interview);
+        return result.RedirectOrNotFound(LiveInterviewText.GetUrl(teamId, interview));
     }
 
     private static async Task<IResult> Cancel(
@@ -46,17 +45,17 @@ internal static class LiveInterviewEndpoints
             return TypedResults.NotFound();
         }
 
-        var outcome = await controls.Cancel(context.GetMemberId(), teamId, interview);
-        return outcome.RedirectOrNotFound(LiveInterviewText.GetUrl(teamId, interview));
+        var result = await controls.Cancel(context.GetMemberId(), teamId, interview);
+        return result.RedirectOrNotFound(LiveInterviewText.GetUrl(teamId, interview));
     }
 
     private static async Task<IResult> DownloadKit(
         Guid teamId, Guid set, string? answers, LiveInterviewKits kits, AuditLog log, HttpContext context)
     {
-        var kit = await kits.GetForSet(context.GetMemberId(), teamId, set, context.RequestAborted);
-        if (!kit.Succeeded)
+        var result = await kits.GetForSet(context.GetMemberId(), teamId, set, context.RequestAborted);
+        if (result is not LiveInterviewKit kit)
         {
-            return kit.Outcome.RedirectOrNotFound("/");
+            return result.Refusal!.ToNotFound();
         }
 
         await log.RecordDownload(context.GetMemberId(), teamId, set, Download.Set);
@@ -64,7 +63,7 @@ internal static class LiveInterviewEndpoints
         var hasAnswers = answers != "no";
         var fileName = hasAnswers ? "interview-kit-with-answers.html" : "interview-kit.html";
         context.Response.Headers.ContentDisposition = $"attachment; filename={fileName}";
-        return new RazorComponentResult<KitFile>(new { Kit = kit.Value, HasAnswers = hasAnswers });
+        return new RazorComponentResult<KitFile>(new { Kit = kit, HasAnswers = hasAnswers });
     }
 
     private static Task<IResult> ExportTeam(
@@ -86,8 +85,8 @@ internal static class LiveInterviewEndpoints
             return TypedResults.NotFound();
         }
 
-        var outcome = await log.RecordDownload(user, teamId, set ?? teamId, Download.Results);
-        return outcome == TeamOutcome.Succeeded
+        var result = await log.RecordDownload(user, teamId, set ?? teamId, Download.Results);
+        return result is Done
             ? TypedResults.File(file.Bytes, file.Type, $"scorecards.{format}")
             : TypedResults.NotFound();
     }

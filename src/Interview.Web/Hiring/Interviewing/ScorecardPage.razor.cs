@@ -1,5 +1,4 @@
 using Interview.Data.Drafts;
-using Interview.Data.Hiring;
 using Interview.Data.Hiring.Interviewing;
 using Interview.Web.Shared.Drafts;
 using Microsoft.AspNetCore.Components;
@@ -68,10 +67,10 @@ public sealed partial class ScorecardPage(Scorecards scorecards, LiveInterviewKi
             return;
         }
 
-        var outcome = await scorecards.Submit(User, Id, InterviewId, scorecard);
-        if (outcome != TeamOutcome.Succeeded)
+        var result = await scorecards.Submit(User, Id, InterviewId, scorecard);
+        if (result is Refusal refusal)
         {
-            _error = TeamRefusals.DescribeForTeam(outcome);
+            _error = refusal.Message;
             return;
         }
 

@@ -1,5 +1,4 @@
 using Interview.Data.Drafts;
-using Interview.Data.Hiring;
 using Interview.Data.Hiring.Interviewing;
 using Interview.Data.Mocks;
 using Interview.Web.Shared;
@@ -54,14 +53,14 @@ internal static class ScreenEndpoints
         HttpContext context)
     {
         var user = context.GetMemberId();
-        var outcome = await (show switch
+        var result = await (show switch
         {
             "end" => controls.End(user, teamId, interview),
             "board" => screens.ShowBoard(user, teamId, interview, isShown: true),
             "no board" => screens.ShowBoard(user, teamId, interview, isShown: false),
             _ => screens.Show(user, teamId, interview, ParseChange(show ?? "")),
         });
-        return outcome == TeamOutcome.Succeeded ? TypedResults.NoContent() : TypedResults.NotFound();
+        return result is Done ? TypedResults.NoContent() : TypedResults.NotFound();
     }
 
     /// <summary>Parses a question's index, <c>widget</c>, <c>play</c>, and <c>restart</c>. Each is optional.</summary>

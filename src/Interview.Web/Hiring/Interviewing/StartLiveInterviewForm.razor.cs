@@ -113,13 +113,13 @@ public sealed partial class StartLiveInterviewForm(
         var started = ChosenSet == AboutTest
             ? await interviews.StartAboutTest(User, Team.Id, request)
             : await interviews.Start(User, Team.Id, set, request);
-        if (!started.Succeeded)
+        if (started is not Guid interview)
         {
-            _error = TeamRefusals.DescribeForTeam(started.Outcome);
+            _error = started.Refusal?.Message;
             return;
         }
 
-        Navigation.NavigateTo(LiveInterviewText.GetUrl(Team.Id, started.Value));
+        Navigation.NavigateTo(LiveInterviewText.GetUrl(Team.Id, interview));
     }
 
     /// <summary>Loads the people whom the member may mean. Returns why, or null if there's no doubt.</summary>

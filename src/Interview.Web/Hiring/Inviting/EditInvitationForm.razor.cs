@@ -46,31 +46,35 @@ public sealed partial class EditInvitationForm
 
     private async Task Save(Candidate candidate)
     {
-        var outcome = await Update(candidate);
+        var refusal = await Update(candidate);
         if (_unconfirmedDeadline is not null || _changes is not null)
         {
             return;
         }
 
-        if (outcome == TeamOutcome.Succeeded)
+        if (refusal is null)
         {
             Navigation.NavigateTo(ListUrl);
             return;
         }
 
-        _problem = TeamRefusals.DescribeForTeam(outcome);
-        if (outcome == TeamOutcome.InvalidDeadline)
+        // Only a page knows the member's time zone, so the closing time isn't part of the refusal's message.
+        _problem = refusal switch
         {
-            _problem += $" It closes on {TimeText.FormatDateTime(Assessment.Terms.ClosesAt)}, "
-                + "which you can change in its settings.";
-        }
+            TeamRefusal.InvalidDeadline { ClosesAt: var closesAt } =>
+                $"{refusal.Message} It closes on {TimeText.FormatDateTime(closesAt)}, "
+                + "which you can change in its settings.",
+            _ => refusal.Message,
+        };
     }
 
-    private async Task<TeamOutcome> Update(Candidate candidate)
+    private async Task<Refusal?> Update(Candidate candidate)
     {
         if (Added is not null)
         {
-            return await Candidates.Extend(User, TeamId, candidate.Id, FormText.ParseInt(Added) ?? InvalidMinutes);
+            var extended = await Candidates.Extend(
+                User, TeamId, candidate.Id, FormText.ParseInt(Added) ?? InvalidMinutes);
+            return extended.Refusal;
         }
 
         var hasNewDeadline = Deadline is not null
@@ -79,19 +83,19 @@ public sealed partial class EditInvitationForm
         var deadline = hasNewDeadline ? LocalTimeInput.Parse(Deadline) : null;
         if (hasNewDeadline && deadline is null)
         {
-            return TeamOutcome.InvalidDeadline;
+            return new TeamRefusal.InvalidDeadline(Assessment.Terms.ClosesAt);
         }
 
         if (Minutes is null)
         {
-            return TeamOutcome.InvalidMinutes;
+            return new TeamRefusal.InvalidMinutes(Candidates.MaxExtraMinutes);
         }
 
         var isConfirmed = deadline is not null
             && DeadlineAnswer == EarlierDeadlineQuestion.GetConfirmation(deadline.Value);
         var result = await Editor.UpdateInvitation(User, TeamId, candidate.Id, Minutes, deadline, isConfirmed);
-        _unconfirmedDeadline = result.Outcome == TeamOutcome.ShortensDeadline ? deadline : null;
-        _changes = result.Value is { Count: > 0 } ? result.Value : null;
-        return result.Outcome;
+        _unconfirmedDeadline = result is TeamRefusal.ShortensDeadline ? deadline : null;
+        _changes = result is List<SavedInvitationChange> { Count: > 0 } changes ? changes : null;
+        return result.Refusal;
     }
 }

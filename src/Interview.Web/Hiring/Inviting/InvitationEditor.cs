@@ -1,4 +1,3 @@
-using Interview.Data.Hiring;
 using Interview.Data.Hiring.Assessing;
 using Interview.Data.Hiring.Messages;
 using Interview.Web.Accounts.Emails;
@@ -9,7 +8,7 @@ namespace Interview.Web.Hiring.Inviting;
 internal sealed class InvitationEditor(Assessments assessments, Candidates candidates, EmailOutbox outbox)
 {
     /// <inheritdoc cref="Assessments.UpdateTerms"/>
-    public async Task<TeamResult<List<SavedInvitationChange>>> UpdateTerms(
+    public async Task<Result<List<SavedInvitationChange>>> UpdateTerms(
         Guid user, Guid team, Guid assessment, AssessmentTerms terms, bool mayShorten)
     {
         var options = new InvitationChangeOptions(outbox.HasMailServer, mayShorten);
@@ -19,7 +18,7 @@ internal sealed class InvitationEditor(Assessments assessments, Candidates candi
     }
 
     /// <inheritdoc cref="Candidates.UpdateInvitation"/>
-    public async Task<TeamResult<List<SavedInvitationChange>>> UpdateInvitation(
+    public async Task<Result<List<SavedInvitationChange>>> UpdateInvitation(
         Guid user, Guid team, Guid candidate, int? extraMinutes, DateTimeOffset? deadline, bool mayShorten)
     {
         var options = new InvitationChangeOptions(outbox.HasMailServer, mayShorten);

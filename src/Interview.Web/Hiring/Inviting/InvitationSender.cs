@@ -1,4 +1,3 @@
-using Interview.Data.Hiring;
 using Interview.Data.Hiring.Api;
 using Interview.Data.Hiring.Assessing;
 using Interview.Data.Hiring.Members;
@@ -43,7 +42,7 @@ internal sealed class InvitationSender(
     }
 
     /// <summary>Invites candidates. Fails if the assessment doesn't exist or they can't be invited.</summary>
-    public async Task<TeamResult<InvitationAnswer>> Invite(
+    public async Task<Result<InvitationAnswer>> Invite(
         Guid user, Guid team, Guid assessment, InvitationRequest inviting)
     {
         var answer = await invitations.Invite(user, team, assessment, inviting with { CanEmail = CanSend });
@@ -52,7 +51,7 @@ internal sealed class InvitationSender(
     }
 
     /// <inheritdoc cref="IdempotentInvitations.InviteFirst"/>
-    public async Task<TeamResult<InvitationAnswer>> InviteFirst(
+    public async Task<Result<InvitationAnswer>> InviteFirst(
         Guid user, Guid team, FirstAssessment first, InvitationRequest inviting)
     {
         var answer = await invitations.InviteFirst(user, team, first, inviting with { CanEmail = CanSend });
@@ -61,7 +60,7 @@ internal sealed class InvitationSender(
     }
 
     /// <summary>Gives a candidate a new link, and emails it if the old one was emailed.</summary>
-    public async Task<TeamResult<SentInvitations>> Renew(
+    public async Task<Result<SentInvitations>> Renew(
         Guid user, Team team, Assessment assessment, Candidate candidate, HttpRequest request)
     {
         if (CanSend && candidate.EmailState is not null)
@@ -77,7 +76,7 @@ internal sealed class InvitationSender(
     }
 
     /// <summary>Gives a candidate a new link, and emails it.</summary>
-    public async Task<TeamResult<SentInvitations>> Resend(
+    public async Task<Result<SentInvitations>> Resend(
         Guid user, Team team, Assessment assessment, Candidate candidate, HttpRequest request)
     {
         var offer = await LoadOffer(user, team, assessment);
@@ -99,11 +98,13 @@ internal sealed class InvitationSender(
         var address = team.Members.FirstOrDefault(member => member.Id == user)?.Email ?? "";
         var email = CandidateEmails.BuildInvitation(offer, person, CandidateEmails.PreviewLinkText);
         var sample = email with { Address = address, Subject = $"Test: {email.Subject}" };
-        var outcome = await copies.SendSample(user, team.Id, sample);
+        var result = await copies.SendSample(user, team.Id, sample);
         outbox.Signal();
-        return outcome == TeamOutcome.Succeeded
-            ? $"It's on its way to {address}. Nothing went to candidates."
-            : $"Not sent. {TeamRefusals.DescribeForTeam(outcome)}";
+        return result switch
+        {
+            Done => $"It's on its way to {address}. Nothing went to candidates.",
+            Refusal refusal => $"Not sent. {refusal.Message}",
+        };
     }
 
     private async Task<AssessmentOffer> LoadOffer(Guid user, Team team, Assessment assessment) =>

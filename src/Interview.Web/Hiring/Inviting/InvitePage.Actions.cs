@@ -135,7 +135,7 @@ public sealed partial class InvitePage
     {
         var isConfirmed = DeadlineAnswer == EarlierDeadlineQuestion.GetConfirmation(_terms.ClosesAt);
         var result = await Editor.UpdateTerms(User, Id, assessment, _terms, mayShorten: isConfirmed);
-        if (result.Outcome != TeamOutcome.ShortensDeadline)
+        if (result is not TeamRefusal.ShortensDeadline)
         {
             return await ShowChanges(result);
         }
@@ -154,11 +154,11 @@ public sealed partial class InvitePage
             ?? await ShowChanges(await Editor.UpdateTerms(User, Id, assessment, _terms, mayShorten: false));
     }
 
-    private async Task<string?> ShowChanges(TeamResult<List<SavedInvitationChange>> result)
+    private async Task<string?> ShowChanges(Result<List<SavedInvitationChange>> result)
     {
-        if (result.Value is not { Count: > 0 } changes)
+        if (result is not List<SavedInvitationChange> { Count: > 0 } changes)
         {
-            return RedirectOrDescribe(result.Outcome, AssessmentUrl);
+            return RedirectOrDescribe(result.Map(_ => AssessmentUrl));
         }
 
         _changes = changes;
@@ -170,7 +170,7 @@ public sealed partial class InvitePage
     {
         DraftCleanupMiddleware.Keep(Context);
         var set = await Imports.Save(User, Id, _selection!.Draft);
-        return RedirectOrDescribe(set.Outcome, $"{TeamUrl}/sets/{set.Value}");
+        return RedirectOrDescribe(set.Map(id => $"{TeamUrl}/sets/{id}"));
     }
 
     private async Task<string?> CreateWithoutInviting()
@@ -181,7 +181,7 @@ public sealed partial class InvitePage
         }
 
         var assessment = await Assessments.PublishAndCreate(User, Id, NewAssessment);
-        return RedirectOrDescribe(assessment.Outcome, $"{TeamUrl}/assessments/{assessment.Value}/invite");
+        return RedirectOrDescribe(assessment.Map(id => $"{TeamUrl}/assessments/{id}/invite"));
     }
 
     private async Task<string?> CheckNamesAndInvite(IReadOnlyList<NewCandidate> people)
@@ -204,9 +204,9 @@ public sealed partial class InvitePage
     private async Task<string?> Invite(IReadOnlyList<NewCandidate> people)
     {
         var result = await SendInvitations(people);
-        if (result.Value is not { } answer)
+        if (result is not InvitationAnswer answer)
         {
-            return $"Nothing was saved or sent. {TeamRefusals.DescribeForTeam(result.Outcome)}";
+            return $"Nothing was saved or sent. {result.Refusal?.Message}";
         }
 
         if (answer.Known.Count > 0)
@@ -232,7 +232,7 @@ public sealed partial class InvitePage
         return null;
     }
 
-    private Task<TeamResult<InvitationAnswer>> SendInvitations(IReadOnlyList<NewCandidate> people)
+    private Task<Result<InvitationAnswer>> SendInvitations(IReadOnlyList<NewCandidate> people)
     {
         var request = _form.ToRequest(people) with { WantsEmails = SendsEmails, Name = _idempotencyKey };
         if (_assessment is null)
@@ -262,14 +262,13 @@ public sealed partial class InvitePage
         return null;
     }
 
-    private string? RedirectOrDescribe(TeamOutcome outcome, string url)
+    private string? RedirectOrDescribe(Result<string> result)
     {
-        if (outcome != TeamOutcome.Succeeded)
+        if (result is string url)
         {
-            return TeamRefusals.DescribeForTeam(outcome);
+            Navigation.NavigateTo(url);
         }
 
-        Navigation.NavigateTo(url);
-        return null;
+        return result.Refusal?.Message;
     }
 }

@@ -28,7 +28,7 @@ internal sealed class QuestionSelectionLoader(QuestionSets sets, QuestionBank ba
         var draft = new QuestionSelection($"{id}", new(set.Title, set.Draft), check.PossibleQuestions) { SetId = id };
         if (set.IsArchived)
         {
-            return draft with { Error = TeamRefusals.DescribeForTeam(TeamOutcome.SetArchived) };
+            return draft with { Error = new TeamRefusal.SetArchived().Message };
         }
 
         if (team.ReviewsSets)

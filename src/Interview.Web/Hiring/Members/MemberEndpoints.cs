@@ -28,8 +28,8 @@ internal static class MemberEndpoints
             return TypedResults.NotFound();
         }
 
-        var outcome = await teams.ChangeRole(context.GetMemberId(), teamId, member, chosen);
-        return outcome.RedirectOrNotFound($"/teams/{teamId}/members");
+        var result = await teams.ChangeRole(context.GetMemberId(), teamId, member, chosen);
+        return result.RedirectOrNotFound($"/teams/{teamId}/members");
     }
 
     private static async Task<IResult> GrantAssessments(
@@ -41,38 +41,38 @@ internal static class MemberEndpoints
         HttpContext context)
     {
         var selected = assessment ?? [];
-        var outcome = await access.SetAssessments(
+        var result = await access.SetAssessments(
             context.GetMemberId(), teamId, member, all == "on" ? null : selected);
-        return outcome.RedirectOrNotFound($"/teams/{teamId}/members");
+        return result.RedirectOrNotFound($"/teams/{teamId}/members");
     }
 
     private static async Task<IResult> Remove(
         Guid teamId, Guid member, TeamStore teams, HttpContext context)
     {
         var user = context.GetMemberId();
-        var outcome = await teams.Remove(user, teamId, member);
-        return outcome.RedirectOrNotFound(member == user ? "/teams" : $"/teams/{teamId}/members");
+        var result = await teams.Remove(user, teamId, member);
+        return result.RedirectOrNotFound(member == user ? "/teams" : $"/teams/{teamId}/members");
     }
 
     private static async Task<IResult> WithdrawOrphanedGrants(
         Guid teamId, Guid member, OrphanedGrants grants, HttpContext context)
     {
-        var outcome = await grants.Withdraw(context.GetMemberId(), teamId, member);
-        return outcome.RedirectOrNotFound($"/teams/{teamId}/members");
+        var result = await grants.Withdraw(context.GetMemberId(), teamId, member);
+        return result.RedirectOrNotFound($"/teams/{teamId}/members");
     }
 
     private static async Task<IResult> KeepOrphanedGrants(
         Guid teamId, Guid member, OrphanedGrants grants, HttpContext context)
     {
-        var outcome = await grants.Keep(context.GetMemberId(), teamId, member);
-        return outcome.RedirectOrNotFound($"/teams/{teamId}/members");
+        var result = await grants.Keep(context.GetMemberId(), teamId, member);
+        return result.RedirectOrNotFound($"/teams/{teamId}/members");
     }
 
     private static async Task<IResult> WithdrawInvitation(
         Guid teamId, Guid invitation, TeamStore teams, HttpContext context)
     {
-        var outcome = await teams.Withdraw(context.GetMemberId(), teamId, invitation);
-        return outcome.RedirectOrNotFound($"/teams/{teamId}/members");
+        var result = await teams.Withdraw(context.GetMemberId(), teamId, invitation);
+        return result.RedirectOrNotFound($"/teams/{teamId}/members");
     }
 
     private static async Task<IResult> SetRule(
@@ -89,14 +89,14 @@ internal static class MemberEndpoints
             return TypedResults.NotFound();
         }
 
-        var outcome = await rules.Set(context.GetMemberId(), teamId, company, chosen);
-        return outcome.RedirectOrNotFound($"/teams/{teamId}/members");
+        var result = await rules.Set(context.GetMemberId(), teamId, company, chosen);
+        return result.RedirectOrNotFound($"/teams/{teamId}/members");
     }
 
     private static async Task<IResult> RemoveRule(
         Guid teamId, Guid rule, JoinRules rules, HttpContext context)
     {
-        var outcome = await rules.Remove(context.GetMemberId(), teamId, rule);
-        return outcome.RedirectOrNotFound($"/teams/{teamId}/members");
+        var result = await rules.Remove(context.GetMemberId(), teamId, rule);
+        return result.RedirectOrNotFound($"/teams/{teamId}/members");
     }
 }

@@ -29,14 +29,14 @@ internal static class EstimateEndpoints
             return TypedResults.NotFound();
         }
 
-        var outcome = await estimates.Save(context.GetMemberId(), teamId, assessment, number, value);
-        return outcome.RedirectOrNotFound($"/teams/{teamId}/assessments/{assessment}{ViewPath}");
+        var result = await estimates.Save(context.GetMemberId(), teamId, assessment, number, value);
+        return result.RedirectOrNotFound($"/teams/{teamId}/assessments/{assessment}{ViewPath}");
     }
 
     private static async Task<IResult> Withdraw(
         Guid teamId, Guid assessment, Estimates estimates, HttpContext context)
     {
-        var outcome = await estimates.Withdraw(context.GetMemberId(), teamId, assessment);
-        return outcome.RedirectOrNotFound($"/teams/{teamId}/assessments/{assessment}{ViewPath}");
+        var result = await estimates.Withdraw(context.GetMemberId(), teamId, assessment);
+        return result.RedirectOrNotFound($"/teams/{teamId}/assessments/{assessment}{ViewPath}");
     }
 }

@@ -59,8 +59,8 @@ public sealed partial class CandidateDataSection(LiveInterviews interviews, Navi
     {
         // Invalid input becomes a date in the past, which is refused.
         var date = LocalTimeInput.Parse(Keep) ?? DateTimeOffset.MinValue;
-        var outcome = await interviews.SetDeletionDate(Context.GetMemberId(), Team.Id, records.Id, date);
-        if (outcome == TeamOutcome.Succeeded)
+        var result = await interviews.SetDeletionDate(Context.GetMemberId(), Team.Id, records.Id, date);
+        if (result is Done)
         {
             navigation.NavigateTo(PageUrl);
             return;

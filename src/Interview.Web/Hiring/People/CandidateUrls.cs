@@ -9,9 +9,6 @@ internal static class CandidateUrls
     /// <summary>The value of <c>show</c> for those who are waiting to be told a decision.</summary>
     public const string Untold = "untold";
 
-    /// <summary>The value of <c>list</c> for the table of all candidates.</summary>
-    public const string AllSets = "all";
-
     /// <summary>Each of a candidate's records has a page, and all lead to the same person.</summary>
     public static string GetPage(Guid team, Guid assessment, Guid candidate) =>
         $"/teams/{team}/assessments/{assessment}/candidates/{candidate}/report";

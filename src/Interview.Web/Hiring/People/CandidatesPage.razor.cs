@@ -22,13 +22,9 @@ public sealed partial class CandidatesPage(
     [SupplyParameterFromQuery] private string? Page { get; set; }
     [SupplyParameterFromQuery(Name = "q")] private string? Search { get; set; }
     [SupplyParameterFromQuery] private string? Deleted { get; set; }
-    [SupplyParameterFromQuery] private string? Problem { get; set; }
 
     /// <summary>The test of the invitation that's being changed, if it isn't the listed one.</summary>
     [SupplyParameterFromQuery(Name = "test")] private string? InvitationTest { get; set; }
-
-    /// <summary>The list to go back to. Withdrawing an invitation ends on its own test's list.</summary>
-    [SupplyParameterFromQuery(Name = "list")] private string? EarlierList { get; set; }
 
     [Inject] private CandidateTableLoader Loader { get; set; } = null!;
 
@@ -49,31 +45,12 @@ public sealed partial class CandidatesPage(
             return;
         }
 
-        if (EarlierList is not null)
-        {
-            RedirectToEarlierList(_table, query);
-            return;
-        }
-
         _test = AssessmentId is { } test ? await assessments.Find(User, Id, test) : null;
         _invitationTest = Guid.TryParse(InvitationTest, out var id) ? await assessments.Find(User, Id, id) : _test;
     }
 
     private static bool IsFirstInterview(CandidateTable table) =>
         table.Source is { } set && !table.List.Sources.Contains(set);
-
-    private void RedirectToEarlierList(CandidateTable table, CandidateQuery query)
-    {
-        var source = table.List.Sources.FirstOrDefault(source => $"{source.Id}" == EarlierList);
-        var parameters = query.ToQueryString();
-        if (Problem is not null)
-        {
-            parameters = parameters.Add("problem", Problem);
-        }
-
-        _isRedirected = true;
-        navigation.NavigateTo($"{table.GetRankingUrl(source)}{parameters}#invited");
-    }
 
     private async Task RedirectIfInterviewOnly()
     {

@@ -1,4 +1,3 @@
-using Interview.Data.Hiring;
 using Interview.Data.Hiring.People;
 using Interview.Web.Shared.Controls;
 using Microsoft.AspNetCore.Components;
@@ -84,14 +83,14 @@ public sealed partial class ProfileForms(CandidateProfiles profiles, NavigationM
         RedirectOrShowError(await profiles.Merge(Context.GetMemberId(), TeamId, CandidateId, duplicate));
     }
 
-    private void RedirectOrShowError(TeamOutcome outcome)
+    private void RedirectOrShowError(Result<Done> result)
     {
-        if (outcome == TeamOutcome.Succeeded)
+        if (result is Refusal refusal)
         {
-            navigation.NavigateTo(PageUrl);
+            _error = refusal.Message;
             return;
         }
 
-        _error = TeamRefusals.DescribeForTeam(outcome);
+        navigation.NavigateTo(PageUrl);
     }
 }

@@ -1,4 +1,3 @@
-using Interview.Data.Hiring;
 using Interview.Data.Hiring.Members;
 using Interview.Data.Hiring.Records;
 using Interview.Web.Hiring.Assessing;
@@ -44,8 +43,8 @@ internal static class RecordEndpoints
             return TypedResults.NotFound();
         }
 
-        var outcome = await log.RecordDownload(user, teamId, assessment, Download.Table);
-        return outcome == TeamOutcome.Succeeded
+        var result = await log.RecordDownload(user, teamId, assessment, Download.Table);
+        return result is Done
             ? ToFileResult(RecordExportTables.BuildPointsTable(table), format, context)
             : TypedResults.NotFound();
     }

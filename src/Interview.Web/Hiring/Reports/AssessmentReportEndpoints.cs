@@ -21,15 +21,15 @@ internal static class AssessmentReportEndpoints
             return TypedResults.NotFound();
         }
 
-        var outcome = await data.Delete(context.GetMemberId(), teamId, candidate);
-        return outcome.RedirectOrNotFound($"/teams/{teamId}/candidates?deleted=yes");
+        var result = await data.Delete(context.GetMemberId(), teamId, candidate);
+        return result.RedirectOrNotFound($"/teams/{teamId}/candidates?deleted=yes");
     }
 
     private static async Task<IResult> WithdrawLink(
         Guid teamId, Guid assessment, Guid link, ReportLinks links, HttpContext context)
     {
-        var outcome = await links.Withdraw(context.GetMemberId(), teamId, link);
-        return outcome.RedirectOrNotFound($"{GetAssessmentUrl(teamId, assessment)}#share");
+        var result = await links.Withdraw(context.GetMemberId(), teamId, link);
+        return result.RedirectOrNotFound($"{GetAssessmentUrl(teamId, assessment)}#share");
     }
 
     private static string GetAssessmentUrl(Guid teamId, Guid assessment) =>

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Interview.Data.Hiring;
 using Interview.Data.Hiring.Members;
 
 namespace Interview.Web.Hiring.Reports;
@@ -33,8 +32,8 @@ internal static class ResultExportEndpoints
             return TypedResults.NotFound();
         }
 
-        var outcome = await log.RecordDownload(context.GetMemberId(), teamId, assessment, Download.Results);
-        return outcome == TeamOutcome.Succeeded
+        var result = await log.RecordDownload(context.GetMemberId(), teamId, assessment, Download.Results);
+        return result is Done
             ? TypedResults.File(file.Bytes, file.Type, $"{table ?? "results"}.{format}")
             : TypedResults.NotFound();
     }

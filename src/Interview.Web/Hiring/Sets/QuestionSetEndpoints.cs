@@ -1,4 +1,3 @@
-using Interview.Data.Hiring;
 using Interview.Data.Hiring.Members;
 using Interview.Web.Hiring.Sets.Files;
 
@@ -20,8 +19,8 @@ internal static class QuestionSetEndpoints
             return TypedResults.NotFound();
         }
 
-        var outcome = await log.RecordDownload(context.GetMemberId(), teamId, set, Download.Set);
-        return outcome == TeamOutcome.Succeeded
+        var result = await log.RecordDownload(context.GetMemberId(), teamId, set, Download.Set);
+        return result is Done
             ? TypedResults.File(zip, "application/zip", "question-set.zip")
             : TypedResults.NotFound();
     }

@@ -1,4 +1,3 @@
-using Interview.Data.Hiring;
 using Interview.Data.Hiring.Sets;
 using Interview.Questions;
 
@@ -25,7 +24,7 @@ internal sealed class SelectionSets(QuestionSets sets, SetImports imports)
     }
 
     /// <summary>Returns the set that was already made from these questions, or a new one.</summary>
-    public async Task<TeamResult<Guid>> FindOrCreate(Guid user, Guid team, IReadOnlyList<Question> questions)
+    public async Task<Result<Guid>> FindOrCreate(Guid user, Guid team, IReadOnlyList<Question> questions)
     {
         var draft = CreateDraft(questions);
         var teamSets = await sets.ListForTeam(user, team) ?? [];

@@ -28,7 +28,6 @@ internal static class SetChangeText
         OrderChange { Section: { } title } => $"{title}: the questions were reordered.",
         OrderChange => "The sections were reordered.",
         ExclusionChange exclusion => Describe(exclusion, labels),
-        _ => "",
     };
 
     private static string Describe(ExclusionChange change, SetPartLabels labels)

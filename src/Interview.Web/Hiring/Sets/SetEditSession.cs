@@ -1,4 +1,3 @@
-using Interview.Data.Hiring;
 using Interview.Data.Hiring.Sets;
 
 namespace Interview.Web.Hiring.Sets;
@@ -6,7 +5,7 @@ namespace Interview.Web.Hiring.Sets;
 /// <summary>One user's edits to a question set, saved in order and merged with other users' edits.</summary>
 /// <param name="shown">The initial draft.</param>
 /// <param name="save">Saves a changed draft, given the version that it was based on.</param>
-internal sealed class SetEditSession(SetDraft shown, Func<SetDraft, SetDraft, Task<TeamResult<SetSaveResult>>> save)
+internal sealed class SetEditSession(SetDraft shown, Func<SetDraft, SetDraft, Task<Result<SetSaveResult>>> save)
 {
     private SetDraft _basis = shown;
 
@@ -37,14 +36,14 @@ internal sealed class SetEditSession(SetDraft shown, Func<SetDraft, SetDraft, Ta
     {
         await previousSave;
         var sent = Draft;
-        TeamResult<SetSaveResult> result = new SetSaveResult(_basis, Refused);
+        Result<SetSaveResult> result = new SetSaveResult(_basis, Refused);
         if (!SetMerge.AreEqual(sent, _basis))
         {
             result = await save(_basis, sent);
         }
 
-        Problem = result.Succeeded ? null : $"Not saved. {TeamRefusals.DescribeForTeam(result.Outcome)}";
-        if (result.Value is { } saved)
+        Problem = result is Refusal refusal ? $"Not saved. {refusal.Message}" : null;
+        if (result is SetSaveResult saved)
         {
             ApplySaveResult(sent, saved.Stored, saved.Refused);
         }

@@ -1,4 +1,3 @@
-using Interview.Data.Hiring;
 using Interview.Data.Hiring.Sets;
 using Microsoft.AspNetCore.Components;
 using MudBlazor;
@@ -21,18 +20,18 @@ public sealed partial class SetMenuItems(
     private async Task Duplicate()
     {
         var copy = await sets.Duplicate(User, TeamId, Set.Id);
-        snackbar.ShowRefusal(copy.Outcome);
-        if (copy.Succeeded)
+        snackbar.ShowRefusal(copy.Refusal);
+        if (copy is Guid id)
         {
-            navigation.NavigateTo($"/teams/{TeamId}/sets/{copy.Value}", forceLoad: true);
+            navigation.NavigateTo($"/teams/{TeamId}/sets/{id}", forceLoad: true);
         }
     }
 
     private async Task SetArchived(Guid set, bool isArchived)
     {
-        var outcome = await sets.SetArchived(User, TeamId, set, isArchived);
-        snackbar.ShowRefusal(outcome);
-        if (outcome == TeamOutcome.Succeeded && isArchived)
+        var result = await sets.SetArchived(User, TeamId, set, isArchived);
+        snackbar.ShowRefusal(result.Refusal);
+        if (result is Done && isArchived)
         {
             var message = Set.IsUsed ? "Archived. People who are invited can still finish." : "Archived.";
             snackbar.OfferUndo(message, () => SetArchived(set, isArchived: false));
@@ -50,9 +49,9 @@ public sealed partial class SetMenuItems(
             return;
         }
 
-        var outcome = await sets.Delete(User, TeamId, Set.Id);
-        snackbar.ShowRefusal(outcome);
-        if (outcome == TeamOutcome.Succeeded)
+        var result = await sets.Delete(User, TeamId, Set.Id);
+        snackbar.ShowRefusal(result.Refusal);
+        if (result is Done)
         {
             navigation.NavigateTo($"/teams/{TeamId}", forceLoad: true);
         }

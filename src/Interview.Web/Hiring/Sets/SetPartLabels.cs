@@ -27,7 +27,6 @@ public sealed class SetPartLabels(QuestionBank bank, IEnumerable<TeamQuestion> t
         DrawnPart { Kind: { } kind } draw =>
             $"{Describe(draw with { Kind = null })}, {DrawKindLabels.GetLabel(bank, kind)}",
         DrawnPart draw => $"{draw.Count} of {Titles.ToMidSentence(GetTopicTitle(draw.Topic))}, {FormatLevels(draw)}",
-        _ => "",
     };
 
     /// <summary>A question from the bank or the team, or null.</summary>

@@ -1,4 +1,3 @@
-using Interview.Data.Hiring;
 using Interview.Data.Hiring.Reports;
 using Interview.Data.Hiring.TeamQuestions;
 using Interview.Data.Questions;
@@ -44,8 +43,8 @@ internal static class TeamQuestionEndpoints
             return TypedResults.LocalRedirect($"{url}/edit");
         }
 
-        var outcome = await questionStore.Replace(user, teamId, basis ?? "", question);
-        if (outcome != TeamOutcome.Succeeded)
+        var result = await questionStore.Replace(user, teamId, basis ?? "", question);
+        if (result is not Done)
         {
             return TypedResults.LocalRedirect($"{url}/edit");
         }

@@ -125,7 +125,7 @@ public sealed partial class TeamQuestionList(
         !RequiresApproval && rows.Count > 0 && rows.All(row => row.State == TeamQuestionState.Retired);
 
     private Task<string?> Save(IEnumerable<TeamQuestionEdit> edits) =>
-        Write(async () => (await batches.Save(User, TeamId, [.. edits])).Outcome);
+        Write(() => batches.Save(User, TeamId, [.. edits]));
 
     private async Task<GridResult> RetireOrRestore(IReadOnlyList<GridRow> rows)
     {
@@ -163,19 +163,20 @@ public sealed partial class TeamQuestionList(
         }
 
         var set = await Retries.Run(() => Sets.FindOrCreate(User, TeamId, questions));
-        if (!set.Succeeded)
+        if (set is not Guid id)
         {
-            return TeamRefusals.DescribeForTeam(set.Outcome);
+            return set.Refusal?.Message;
         }
 
-        navigation.NavigateTo($"/teams/{TeamId}/sets/{set.Value}", forceLoad: true);
+        navigation.NavigateTo($"/teams/{TeamId}/sets/{id}", forceLoad: true);
         return null;
     }
 
     /// <summary>Runs a write, and refreshes the rows in place. Returns an error message, or null.</summary>
-    private async Task<string?> Write(Func<Task<TeamOutcome>> write)
+    private async Task<string?> Write<T>(Func<Task<Result<T>>> write)
+        where T : notnull
     {
-        var outcome = await Retries.Run(write);
+        var result = await Retries.Run(write);
         _team = await Retries.Run(() => teams.Find(User, TeamId));
         var current = await Retries.Run(() => questionStore.ListForTeam(User, TeamId)) ?? [];
         var matches = _rows.Join(
@@ -190,6 +191,6 @@ public sealed partial class TeamQuestionList(
             row.State = teamQuestion.State;
         }
 
-        return outcome == TeamOutcome.Succeeded ? null : $"Nothing was saved. {TeamRefusals.DescribeForTeam(outcome)}";
+        return result is Refusal refusal ? $"Nothing was saved. {refusal.Message}" : null;
     }
 }

@@ -18,7 +18,7 @@ public abstract class ApiKeyTests(Database database)
     {
         var team = await TestTeam.Create(database);
         var key = (await database.Keys.Create(
-            team.Owner, team.Id, " Careers page ", ApiScopes.ReadSets, Learner.Cancel)).Value!;
+            team.Owner, team.Id, " Careers page ", ApiScopes.ReadSets, Learner.Cancel)).Succeeded();
         var caller = (await database.Keys.Find(key, Learner.Cancel))!;
 
         Assert.Equal((team.Id, ApiScopes.ReadSets), (caller.TeamId, caller.Scopes));
@@ -29,8 +29,7 @@ public abstract class ApiKeyTests(Database database)
             await StoredRows.Read(db, Learner.Cancel),
             row => Assert.DoesNotContain(key, row, StringComparison.Ordinal));
 
-        Assert.Equal(
-            TeamOutcome.Succeeded, await database.Keys.Withdraw(team.Owner, team.Id, caller.Key, Learner.Cancel));
+        (await database.Keys.Withdraw(team.Owner, team.Id, caller.Key, Learner.Cancel)).Succeeded();
         Assert.Null(await database.Keys.Find(key, Learner.Cancel));
         Assert.Null(await database.Assessments.ListForTeam(caller.Key, team.Id, Learner.Cancel));
     }
@@ -49,7 +48,7 @@ public abstract class ApiKeyTests(Database database)
         Assert.Null(await database.Assessments.ListForTeam(key, other.Id, Learner.Cancel));
         Assert.Equal(
             invites, (await database.Repeatable.InviteAll(
-                key, team.Id, assessment, People, Learner.Cancel)).Value is not null);
+                key, team.Id, assessment, People, Learner.Cancel)) is IReadOnlyList<CandidateLink>);
         Assert.Null(await database.Audit.ListPage(key, team.Id, 1, 1, Learner.Cancel));
     }
 
@@ -90,7 +89,8 @@ public abstract class ApiKeyTests(Database database)
         async Task<InvitationAnswer?> Invite(string name, NewCandidate[] people)
         {
             var request = new InvitationRequest(people) { Name = name, InvitesAgain = true };
-            return (await database.Repeatable.Invite(team.Curator, team.Id, assessment, request, Learner.Cancel)).Value;
+            return (await database.Repeatable.Invite(
+                team.Curator, team.Id, assessment, request, Learner.Cancel)).Succeeded();
         }
     }
 
@@ -102,7 +102,7 @@ public abstract class ApiKeyTests(Database database)
 
     private async Task<Guid> Key(TestTeam team, ApiScopes scopes)
     {
-        var key = (await database.Keys.Create(team.Owner, team.Id, "Some name", scopes, Learner.Cancel)).Value;
+        var key = (await database.Keys.Create(team.Owner, team.Id, "Some name", scopes, Learner.Cancel)).Succeeded();
         return (await database.Keys.Find(key!, Learner.Cancel))!.Key;
     }
 }

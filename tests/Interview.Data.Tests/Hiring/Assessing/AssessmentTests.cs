@@ -40,7 +40,7 @@ public abstract class AssessmentTests(Database database)
         var started = await Task.WhenAll(Enumerable.Range(0, 50).Select(_ =>
             Task.Run(() => Seats.Start(key, browser, Learner.Cancel), Learner.Cancel)));
 
-        Assert.True(Assert.Single(started.Distinct()).Succeeded);
+        Assert.Single(started.Distinct()).Succeeded();
         await using var db = database.Context();
         var quiz = GradedAttempts.GetQuizSlug(assessment);
         Assert.Equal(1, await db.Sessions.CountAsync(session => session.Quiz == quiz, Learner.Cancel));
@@ -56,7 +56,7 @@ public abstract class AssessmentTests(Database database)
         var phone = await database.Visitors.Create(Learner.Cancel);
 
         Assert.Equal(AttemptState.Elsewhere, (await database.Links.Open(key, phone, Learner.Cancel))!.State);
-        Assert.Equal(TeamOutcome.AlreadyStarted, await Seats.Start(key, phone, Learner.Cancel));
+        Assert.IsType<TeamRefusal.AlreadyStarted>((await Seats.Start(key, phone, Learner.Cancel)).Refusal);
         Assert.Equal(first.Candidate, await Seats.Continue(key, phone, Learner.Cancel));
 
         Assert.Equal(new Refusal.NotFound(), await first.Answers(1, "1"));
@@ -84,12 +84,12 @@ public abstract class AssessmentTests(Database database)
         var counted = await database.Assessments.Find(team.Viewer, team.Id, assessment, Learner.Cancel);
         Assert.Equal(2, counted!.Candidates);
         Assert.Null(await database.Links.Open(withdrawn.Key, browser, Learner.Cancel));
-        Assert.Equal(TeamOutcome.NotFound, await Seats.Start(withdrawn.Key, browser, Learner.Cancel));
-        Assert.Equal(TeamOutcome.NotFound, await Seats.Start(renewed.Key, browser, Learner.Cancel));
-        Assert.Equal(renewed.Candidate, await Seats.Start(key.Value!, browser, Learner.Cancel));
+        Assert.IsType<Refusal.NotFound>((await Seats.Start(withdrawn.Key, browser, Learner.Cancel)).Refusal);
+        Assert.IsType<Refusal.NotFound>((await Seats.Start(renewed.Key, browser, Learner.Cancel)).Refusal);
+        Assert.Equal(renewed.Candidate, await Seats.Start(key.Succeeded(), browser, Learner.Cancel));
         database.Clock.Advance(TimeSpan.FromDays(7));
         Assert.Equal(AttemptState.Shut, (await database.Links.Open(late.Key, browser, Learner.Cancel))!.State);
-        Assert.Equal(TeamOutcome.NotOpen, await Seats.Start(late.Key, browser, Learner.Cancel));
+        Assert.IsType<TeamRefusal.NotOpen>((await Seats.Start(late.Key, browser, Learner.Cancel)).Refusal);
     }
 
     [Fact]
@@ -97,25 +97,25 @@ public abstract class AssessmentTests(Database database)
     {
         var (team, assessment) = await Assessment();
         var open = (await database.Assessments.CreatePublicLink(
-            team.Curator, team.Id, assessment, 2, Learner.Cancel)).Value!;
+            team.Curator, team.Id, assessment, 2, Learner.Cancel)).Succeeded();
         var browsers = new List<Guid>();
         for (var person = 0; person < 3; person++)
         {
             browsers.Add(await database.Visitors.Create(Learner.Cancel));
         }
 
-        Assert.True((await Enroll(browsers[0])).Succeeded);
+        (await Enroll(browsers[0])).Succeeded();
         var again = await Enroll(browsers[0]);
-        Assert.True((await Enroll(browsers[1])).Succeeded);
-        Assert.Equal(TeamOutcome.Full, await Enroll(browsers[2]));
+        (await Enroll(browsers[1])).Succeeded();
+        Assert.IsType<TeamRefusal.Full>((await Enroll(browsers[2])).Refusal);
 
-        Assert.True((await Seats.Start(again.Value!, browsers[0], Learner.Cancel)).Succeeded);
+        (await Seats.Start(again.Succeeded(), browsers[0], Learner.Cancel)).Succeeded();
         var shown = await database.Assessments.Find(team.Viewer, team.Id, assessment, Learner.Cancel);
         Assert.Equal((2, 1), (shown!.Candidates, shown.Started));
         await database.Assessments.RevokePublicLink(team.Curator, team.Id, assessment, Learner.Cancel);
         Assert.Null(await database.Links.Open(open, browsers[2], Learner.Cancel));
 
-        Task<TeamResult<string>> Enroll(Guid browser) =>
+        Task<Result<string>> Enroll(Guid browser) =>
             database.Links.Enroll(open, browser, "A name", "a@example.org", Learner.Cancel);
     }
 
@@ -125,14 +125,14 @@ public abstract class AssessmentTests(Database database)
         var (team, assessment) = await Assessment(TestTeam.Terms(database) with { RecordsPastes = true });
         var attempt = await Attempt.Start(database, (await team.Invites(assessment)).Key);
 
-        Assert.Equal(TeamOutcome.InvalidChoice, await Note(attempt.Browser, EvidenceKind.LeftPage));
-        Assert.Equal(TeamOutcome.InvalidChoice, await Note(attempt.Browser, EvidenceKind.MovedDevice));
-        Assert.Equal(TeamOutcome.NotFound, await Note(team.Owner, EvidenceKind.Pasted));
-        Assert.Equal(TeamOutcome.Succeeded, await Note(attempt.Browser, EvidenceKind.Pasted));
-        Assert.Equal(TeamOutcome.RulesLocked, await database.Assessments.UpdateTerms(
-            team.Curator, team.Id, assessment, TestTeam.Terms(database), Learner.Cancel));
+        Assert.IsType<TeamRefusal.InvalidChoice>((await Note(attempt.Browser, EvidenceKind.LeftPage)).Refusal);
+        Assert.IsType<TeamRefusal.InvalidChoice>((await Note(attempt.Browser, EvidenceKind.MovedDevice)).Refusal);
+        Assert.IsType<Refusal.NotFound>((await Note(team.Owner, EvidenceKind.Pasted)).Refusal);
+        (await Note(attempt.Browser, EvidenceKind.Pasted)).Succeeded();
+        Assert.IsType<TeamRefusal.RulesLocked>((await database.Assessments.UpdateTerms(
+            team.Curator, team.Id, assessment, TestTeam.Terms(database), Learner.Cancel)).Refusal);
 
-        Task<TeamOutcome> Note(Guid browser, EvidenceKind kind) =>
+        Task<Result<Done>> Note(Guid browser, EvidenceKind kind) =>
             Seats.RecordEvidence(browser, attempt.Candidate, kind, 120, Learner.Cancel);
     }
 

@@ -170,8 +170,8 @@ public abstract class AttemptClockTests(Database database) : IAsyncLifetime
         var report = await Report();
         Assert.Equal((changesText ? 1 : 1.5, changesText), (report.Candidate.Points, report.Items[1].Score is null));
         Assert.Equal(TimeSpan.FromMinutes(40), report.Candidate.Took);
-        Assert.Equal(
-            TeamOutcome.AlreadyFinished, await database.Seats.Continue(_link.Key, _attempt.Browser, Cancel));
+        Assert.IsType<TeamRefusal.AlreadyFinished>(
+            (await database.Seats.Continue(_link.Key, _attempt.Browser, Cancel)).Refusal);
     }
 
     private Task<Result<Draft>> Type(string text, int number = 0, DateTimeOffset? receivedAt = null) =>

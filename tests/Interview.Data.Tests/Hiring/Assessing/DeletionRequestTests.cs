@@ -3,6 +3,7 @@ using Interview.Data.Hiring;
 using Interview.Data.Hiring.Assessing;
 using Interview.Data.Hiring.Sets;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 
 namespace Interview.Data.Tests.Hiring.Assessing;
 
@@ -17,11 +18,9 @@ public abstract class DeletionRequestTests(Database database)
         var candidate = await team.Invites(assessment);
         database.Clock.Advance(TimeSpan.FromMinutes(1));
 
-        Assert.Equal(TeamOutcome.NotFound, await database.DeletionRequests.Submit("unknown", Learner.Cancel));
-        Assert.Equal(
-            TeamOutcome.Succeeded, await database.DeletionRequests.Submit(candidate.Key, Learner.Cancel));
-        Assert.Equal(
-            TeamOutcome.Succeeded, await database.DeletionRequests.Submit(candidate.Key, Learner.Cancel));
+        Assert.IsType<Refusal.NotFound>((await database.DeletionRequests.Submit("unknown", Learner.Cancel)).Refusal);
+        (await database.DeletionRequests.Submit(candidate.Key, Learner.Cancel)).Succeeded();
+        (await database.DeletionRequests.Submit(candidate.Key, Learner.Cancel)).Succeeded();
 
         var asked = Assert.Single(await Open());
         Assert.Equal(

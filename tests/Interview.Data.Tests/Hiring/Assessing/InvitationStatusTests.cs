@@ -37,7 +37,7 @@ public abstract class InvitationStatusTests(Database database)
         await database.Services.GetRequiredService<LearnerData>().Delete(attempt.Browser, Cancel);
 
         Assert.Equal(AttemptState.Withdrawn, (await database.Links.Open(link.Key, phone, Cancel))!.State);
-        Assert.Equal(TeamOutcome.DataDeleted, await seats.Continue(link.Key, phone, Cancel));
+        Assert.IsType<TeamRefusal.DataDeleted>((await seats.Continue(link.Key, phone, Cancel)).Refusal);
         Assert.Equal(new Refusal.NotFound(), await attempt.Answers(0, "1"));
     }
 
@@ -53,7 +53,7 @@ public abstract class InvitationStatusTests(Database database)
         await Expect(link, Expired);
         var key = await database.Candidates.Renew(_team.Owner, _team.Id, link.Candidate, Cancel);
         await Expect(link, Invited);
-        var attempt = await Attempt.Start(database, key.Value!);
+        var attempt = await Attempt.Start(database, key.Succeeded());
         await Expect(link, Started);
         await attempt.Submits();
         await Expect(link, Finished);
@@ -80,14 +80,14 @@ public abstract class InvitationStatusTests(Database database)
         var late = await Invite();
         var browser = await database.Visitors.Create(Cancel);
 
-        Assert.Equal(TeamOutcome.NotOpen, await database.Seats.Start(early.Key, browser, Cancel));
+        Assert.IsType<TeamRefusal.NotOpen>((await database.Seats.Start(early.Key, browser, Cancel)).Refusal);
         Assert.Equal(start.AddDays(7), (await Expect(late, Invited)).Deadline);
-        Assert.Equal(TeamOutcome.InvalidDeadline, await Extend(3));
-        Assert.Equal(TeamOutcome.InvalidDeadline, await Extend(8));
-        Assert.Equal(TeamOutcome.Succeeded, await Extend(5));
-        Assert.True((await database.Seats.Start(early.Key, browser, Cancel)).Succeeded);
+        Assert.IsType<TeamRefusal.InvalidDeadline>((await Extend(3)).Refusal);
+        Assert.IsType<TeamRefusal.InvalidDeadline>((await Extend(8)).Refusal);
+        (await Extend(5)).Succeeded();
+        (await database.Seats.Start(early.Key, browser, Cancel)).Succeeded();
 
-        Task<TeamOutcome> Extend(int days) => database.Candidates.UpdateInvitation(
+        Task<Result<Done>> Extend(int days) => database.Candidates.UpdateInvitation(
             _team.Owner, _team.Id, early.Candidate, extraMinutes: null, start.AddDays(days), Cancel);
     }
 
@@ -157,7 +157,8 @@ public abstract class InvitationStatusTests(Database database)
             InvitesAgain = true,
             CanEmail = true,
         };
-        return (await database.Repeatable.Invite(_team.Owner, _team.Id, _assessment, request, Cancel)).Value!.Links![0];
+        return (await database.Repeatable.Invite(
+            _team.Owner, _team.Id, _assessment, request, Cancel)).Succeeded().Links![0];
     }
 
     private async Task<Candidate> Expect(CandidateLink link, InvitationStatus status)

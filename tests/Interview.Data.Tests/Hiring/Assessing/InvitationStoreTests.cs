@@ -84,8 +84,8 @@ public abstract class InvitationStoreTests(Database database)
             var start = database.Seats.Start(link.Key, _browsers[0], Cancel);
             var withdrawal = await database.Candidates.Withdraw(_team.Owner, _team.Id, link.Candidate, Cancel);
 
-            var expected = (await start).Succeeded ? TeamOutcome.AlreadyStarted : TeamOutcome.Succeeded;
-            Assert.Equal(expected, withdrawal);
+            var expected = await start is Guid ? new TeamRefusal.AlreadyStarted() : null;
+            Assert.Equal(expected, withdrawal.Refusal);
         }
     }
 
@@ -174,9 +174,9 @@ public abstract class InvitationStoreTests(Database database)
     private Task Enroll(Guid browser, string email) =>
         Remember(database.Links.Enroll(_publicKey, browser, "Some Name", email, Cancel), email);
 
-    private async Task Remember(Task<TeamResult<string>> result, string email)
+    private async Task Remember(Task<Result<string>> result, string email)
     {
-        if ((await result).Value is { } key)
+        if (await result is string key)
         {
             _links.Add((key, email));
         }
@@ -187,7 +187,7 @@ public abstract class InvitationStoreTests(Database database)
         _terms = _terms with { OpensAt = opening, ClosesAt = opening.AddDays(7), DaysToStart = daysToStart };
         var result = await database.Assessments.UpdateTerms(
             _team.Owner, _team.Id, _assessment, _terms, Confirmed, Cancel);
-        Assert.Equal(TeamOutcome.Succeeded, result.Outcome);
+        result.Succeeded();
     }
 
     private async Task DeleteData(int browser)
@@ -211,7 +211,7 @@ public abstract class InvitationStoreTests(Database database)
         var question = database.Bank.Put(SelfGraded.Ask($"{_team.Id:n}/a"));
         _assessment = await _team.Assesses(await _team.Publishes(new FixedPart(question.Id)), _terms);
         _publicKey = (await database.Assessments.CreatePublicLink(
-            _team.Owner, _team.Id, _assessment, 100, Cancel)).Value!;
+            _team.Owner, _team.Id, _assessment, 100, Cancel)).Succeeded();
         _browsers[0] = await database.Visitors.Create(Cancel);
         _browsers[1] = await database.Visitors.Create(Cancel);
     }

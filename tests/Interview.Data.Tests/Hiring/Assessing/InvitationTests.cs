@@ -3,6 +3,7 @@ using Interview.Data.Hiring;
 using Interview.Data.Hiring.Assessing;
 using Interview.Data.Hiring.Reports;
 using Interview.Data.Model;
+using Interview.Data.Tests.Shortcuts;
 
 namespace Interview.Data.Tests.Hiring.Assessing;
 
@@ -66,7 +67,7 @@ public sealed class InvitationTests
 
         Assert.Equal(
             expected == "=" ? $"{before.Status}" : expected,
-            result.Succeeded ? $"{result.Value!.Status}" : $"!{result.Outcome}");
+            result is Invitation after ? $"{after.Status}" : $"!{result.Refusal?.GetType().Name}");
     }
 
     [Theory, InlineData(-1), InlineData(1441)]
@@ -77,9 +78,9 @@ public sealed class InvitationTests
             Create("Started").Extend(minutes),
             Create("Finished").Reopen(minutes),
         ],
-        result => Assert.Equal(TeamOutcome.InvalidMinutes, result.Outcome));
+        result => Assert.IsType<TeamRefusal.InvalidMinutes>(result.Refusal));
 
-    private static TeamResult<Invitation> Run(string command, Invitation it) => command switch
+    private static Result<Invitation> Run(string command, Invitation it) => command switch
     {
         "EnrollAgain" => it.EnrollAgain("new key", Browser),
         "Renew" => it.Renew("new key"),
@@ -102,12 +103,12 @@ public sealed class InvitationTests
         "Invited" => Invite(),
         "Undelivered" => Invite().RecordEmail(EmailState.GivenUp),
         "Expired" => Invite() with { Now = Opening.AddDays(2) },
-        "Withdrawn" => Invite().Withdraw().Value!,
+        "Withdrawn" => Invite().Withdraw().Succeeded(),
         "Deleted" => Invite().Anonymize(),
-        "Started" => Invite().Start(Browser, extraMinutes: 0).Value!,
+        "Started" => Invite().Start(Browser, extraMinutes: 0).Succeeded(),
         "TimedOut" => Create("Started") with { Now = Opening.AddMinutes(31) },
         "Finished" => Create("TimedOut").PublishEnd(),
-        "Reopened" => Create("Finished").Reopen(10).Value!,
+        "Reopened" => Create("Finished").Reopen(10).Succeeded(),
         "Decided" => Create("Reopened").Decide(Decision.Advance, "Why"),
         "Abandoned" => Create("Started").Anonymize(),
         _ => throw new ArgumentOutOfRangeException(nameof(state)),

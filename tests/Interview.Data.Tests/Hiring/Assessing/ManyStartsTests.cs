@@ -27,7 +27,7 @@ public abstract class ManyStartsTests(Database database)
         var started = await Task.WhenAll(links.Zip(browsers, (link, browser) =>
             Task.Run(() => database.Seats.Start(link.Key, browser, Learner.Cancel), Learner.Cancel)));
 
-        Assert.Equal(links.Select(link => link.Candidate), started.Select(result => result.Value));
+        Assert.Equal(links.Select(link => link.Candidate), started.Select(result => result.Succeeded()));
         await using var db = database.Context();
         var rows = await db.Candidates.Where(row => row.AssessmentId == assessment).ToListAsync(Learner.Cancel);
         var sessions = rows.ConvertAll(row => row.SessionId!.Value);
@@ -55,7 +55,8 @@ public abstract class ManyStartsTests(Database database)
         var people = Enumerable.Range(1, People)
             .Select(number => new NewCandidate($"Candidate {number}", $"{number}@example.org")).ToList();
         var links =
-            (await database.Repeatable.InviteAll(team.Curator, team.Id, assessment, people, Learner.Cancel)).Value;
+            (await database.Repeatable.InviteAll(
+                team.Curator, team.Id, assessment, people, Learner.Cancel)).Succeeded();
         return (assessment, links!);
     }
 }

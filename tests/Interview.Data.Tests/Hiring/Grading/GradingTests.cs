@@ -6,6 +6,7 @@ using Interview.Data.Hiring.Sets;
 using Interview.Data.Model;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Hiring.PassingScores;
+using Interview.Data.Tests.Shortcuts;
 
 namespace Interview.Data.Tests.Hiring.Grading;
 
@@ -45,10 +46,10 @@ public abstract class GradingTests(Database database)
         Assert.Equal([new PendingGrades(round.Id, "Senior engineer", 1)], await Waiting(round, team.Reviewer));
         Assert.Empty(await Waiting(round, team.Owner));
 
-        Assert.Equal(TeamOutcome.NotFound, await Ask(round, team.Owner, team.Reviewer, isWanted: false));
-        Assert.Equal(TeamOutcome.Succeeded, await Ask(round, team.Reviewer, team.Reviewer, isWanted: false));
-        Assert.Equal(TeamOutcome.Succeeded, await Ask(round, team.Reviewer, team.Owner, isWanted: true));
-        Assert.Equal(TeamOutcome.NotFound, await Ask(round, team.Reviewer, team.Viewer, isWanted: true));
+        Assert.IsType<Refusal.NotFound>((await Ask(round, team.Owner, team.Reviewer, isWanted: false)).Refusal);
+        (await Ask(round, team.Reviewer, team.Reviewer, isWanted: false)).Succeeded();
+        (await Ask(round, team.Reviewer, team.Owner, isWanted: true)).Succeeded();
+        Assert.IsType<Refusal.NotFound>((await Ask(round, team.Reviewer, team.Viewer, isWanted: true)).Refusal);
 
         Assert.True(await Seen(round, TeamRole.Reviewer) is { Name: "Some Name", Points: .75 });
         Assert.True(await Seen(round, TeamRole.Owner) is { Highest: 0, IsForReader: true });
@@ -64,10 +65,10 @@ public abstract class GradingTests(Database database)
         await round.Marks(team.Reviewer, attempt, 0, 0, 1);
 
         Assert.True(await Seen(round, TeamRole.Viewer) is { Points: .625, IsFinal: true });
-        Assert.Equal(TeamOutcome.GradeNotNeeded, await round.Marks(team.Owner, attempt, 0, 0));
-        Assert.Equal(TeamOutcome.InvalidGrades, await round.Marks(team.Reviewer, attempt, 0, 4));
-        Assert.Equal(TeamOutcome.InvalidGrades, await round.Marks(team.Reviewer, attempt, 0, 1, 1));
-        Assert.Equal(TeamOutcome.Succeeded, await round.Marks(team.Reviewer, attempt, 0, 0, 1, 2));
+        Assert.IsType<TeamRefusal.GradeNotNeeded>((await round.Marks(team.Owner, attempt, 0, 0)).Refusal);
+        Assert.IsType<TeamRefusal.InvalidGrades>((await round.Marks(team.Reviewer, attempt, 0, 4)).Refusal);
+        Assert.IsType<TeamRefusal.InvalidGrades>((await round.Marks(team.Reviewer, attempt, 0, 1, 1)).Refusal);
+        (await round.Marks(team.Reviewer, attempt, 0, 0, 1, 2)).Succeeded();
         Assert.Equal(.75, (await Seen(round, TeamRole.Viewer)).Points);
     }
 
@@ -98,7 +99,8 @@ public abstract class GradingTests(Database database)
             Task.Run(() => round.Marks(team.Owner, attempt, 0, 0), Learner.Cancel),
             Task.Run(() => round.Marks(team.Curator, attempt, 0, 0), Learner.Cancel));
 
-        Assert.Equal([TeamOutcome.Succeeded, TeamOutcome.GradeNotNeeded], saved.Order());
+        Assert.Single(saved, result => result is Done);
+        Assert.Single(saved, result => result is TeamRefusal.GradeNotNeeded);
     }
 
     [Theory]
@@ -166,16 +168,14 @@ public abstract class GradingTests(Database database)
         Assert.Equal([0, 16, 0, 0], report.Questions[0].Points.Select(point => point.Differences));
         Assert.Equal(-.8, report.Members.Single(member => member.Id == team.Curator).Lead!.Value, 1e-9);
         Assert.Equal(1, (await round.Overview()).Unfinished);
-        Assert.Equal(
-            TeamOutcome.Succeeded,
-            await teams.SetOneReviewer(team.Curator, team.Id, round.Id, isWanted: true, round.Later));
+        (await teams.SetOneReviewer(team.Curator, team.Id, round.Id, isWanted: true, round.Later)).Succeeded();
         Assert.Equal(0, (await round.Overview()).Unfinished);
     }
 
     private static async Task<RankedCandidate> Seen(ScriptedRound round, TeamRole reader) =>
         (await round.Overview(reader)).Ranking.Single();
 
-    private static Task<TeamOutcome> Ask(ScriptedRound round, Guid member, Guid grader, bool isWanted) =>
+    private static Task<Result<Done>> Ask(ScriptedRound round, Guid member, Guid grader, bool isWanted) =>
         round.Service<GradingTeams>().SetGrader(member, round.Team.Id, round.Id, grader, isWanted, round.Later);
 
     private static async Task<IReadOnlyList<PendingGrades>> Waiting(ScriptedRound round, Guid member) =>

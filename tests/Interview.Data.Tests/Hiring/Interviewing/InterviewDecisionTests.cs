@@ -13,6 +13,7 @@ using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Hiring.Messages;
 using Interview.Data.Tests.Hiring.PassingScores;
 using Interview.Data.Tests.Hiring.Records;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Upgrades;
 using Microsoft.EntityFrameworkCore;
 
@@ -40,7 +41,7 @@ public abstract class InterviewDecisionTests(Database database)
         var interview = await Hold(_attempt.Candidate);
         await Decide(Team.Owner, interview, Decision.Decline);
         await database.Delivers();
-        Assert.Equal(1, (await SendRejection(interview)).Value);
+        Assert.Equal(1, (await SendRejection(interview)).Succeeded());
 
         await _test.Service<LiveInterviewControls>().Cancel(Team.Owner, Team.Id, interview.Id, Later);
 
@@ -85,18 +86,18 @@ public abstract class InterviewDecisionTests(Database database)
         var finished = await Hold(_attempt.Candidate);
         var waiting = await Hold(null, Team.Reviewer);
 
-        Assert.Equal(TeamOutcome.InterviewUnfinished, await DecideWithTest(finished.Id, waiting.Id));
+        Assert.IsType<TeamRefusal.InterviewUnfinished>((await DecideWithTest(finished.Id, waiting.Id)).Refusal);
         await _test.Service<LiveInterviewControls>().Cancel(Team.Owner, Team.Id, waiting.Id, Later);
-        Assert.Equal(TeamOutcome.InterviewCanceled, await DecideWithTest(finished.Id, waiting.Id));
-        Assert.Equal(TeamOutcome.NotFound, await DecideWithTest(finished.Id, Guid.NewGuid()));
+        Assert.IsType<TeamRefusal.InterviewCanceled>((await DecideWithTest(finished.Id, waiting.Id)).Refusal);
+        Assert.IsType<Refusal.NotFound>((await DecideWithTest(finished.Id, Guid.NewGuid())).Refusal);
         Assert.Equal((Decision.Open, Decision.Open), (await ReadTest(), (await Read(finished.Id)).Decision));
 
-        Assert.Equal(TeamOutcome.Succeeded, await DecideWithTest(finished.Id));
-        Assert.Equal(TeamOutcome.Succeeded, await DecideWithTest(finished.Id));
+        (await DecideWithTest(finished.Id)).Succeeded();
+        (await DecideWithTest(finished.Id)).Succeeded();
         Assert.Equal(Decision.Advance, await ReadTest());
         Assert.Single((await Decisions.ListForInterview(Team.Viewer, Team.Id, finished.Id, Later))!);
 
-        Task<TeamOutcome> DecideWithTest(params Guid[] interviews) => _test.Service<CandidateDecisions>()
+        Task<Result<Done>> DecideWithTest(params Guid[] interviews) => _test.Service<CandidateDecisions>()
             .DecideStages(Team.Owner, Team.Id, [_attempt.Candidate], interviews, Decision.Advance, "Why", Later);
     }
 
@@ -107,7 +108,7 @@ public abstract class InterviewDecisionTests(Database database)
         var earlier = await Hold(_attempt.Candidate);
         await Hold(_attempt.Candidate, Team.Owner);
 
-        await AssertOwnerIsBlind(earlier, TeamOutcome.ScorecardRequired);
+        await AssertOwnerIsBlind(earlier, new TeamRefusal.ScorecardRequired());
 
         var entry = (await _test.Log()).First(other => other.Action == TeamAction.DecidedInterview);
         Assert.Equal((null, null), (entry.After, entry.Reason));
@@ -122,7 +123,7 @@ public abstract class InterviewDecisionTests(Database database)
         (_attempt, _key) = await _test.AddAttempt("\nBy votes");
         await _test.Service<GradingTeams>().SetGrader(team.Owner, team.Id, _test.Assessment, team.Owner, true, Later);
 
-        await AssertOwnerIsBlind(await Hold(_attempt.Candidate), TeamOutcome.GradesRequired);
+        await AssertOwnerIsBlind(await Hold(_attempt.Candidate), new TeamRefusal.GradesRequired());
     }
 
     [Fact]
@@ -151,7 +152,8 @@ public abstract class InterviewDecisionTests(Database database)
             .Merge(Team.Owner, Team.Id, _attempt.Candidate, interview.Candidate.Id, Later);
 
         Assert.Equal(1, await Messages.CountUntold(Team.Owner, Team.Id, Later));
-        Assert.Equal((1, 0), ((await SendRejection(interview)).Value, (await SendRejection(interview)).Value));
+        Assert.Equal(1, (await SendRejection(interview)).Succeeded());
+        Assert.Equal(0, (await SendRejection(interview)).Succeeded());
         Assert.Equal(0, await Messages.CountUntold(Team.Owner, Team.Id, Later));
     }
 
@@ -284,7 +286,8 @@ public abstract class InterviewDecisionTests(Database database)
     {
         await TakeTest();
         var interview = await Hold(_attempt.Candidate);
-        var webhook = (await database.Webhooks.Add(Team.Owner, Team.Id, "https://hooks.example.org/", Later)).Value!;
+        var webhook = (await database.Webhooks.Add(
+            Team.Owner, Team.Id, "https://hooks.example.org/", Later)).Succeeded();
 
         await Decide(Team.Owner, interview, Decision.Decline);
 
@@ -325,7 +328,7 @@ public abstract class InterviewDecisionTests(Database database)
 
         await CandidateApplications.Withdraw(db, _attempt.Browser, database.Clock.GetUtcNow());
         Assert.Null((await db.LiveInterviews.SingleAsync(row => row.Id == interview.Id, Later)).DecisionMessage);
-        Assert.Equal(TeamOutcome.DataDeleted, await Decide(Team.Owner, interview, Decision.Advance));
+        Assert.IsType<TeamRefusal.DataDeleted>((await Decide(Team.Owner, interview, Decision.Advance)).Refusal);
 
         database.Clock.Advance(TimeSpan.FromDays(800));
         await _test.Service<CandidateData>().DeleteDue(Later);
@@ -357,21 +360,21 @@ public abstract class InterviewDecisionTests(Database database)
         Assert.DoesNotContain(told!, recipient => recipient.Status.IsWaiting);
     }
 
-    private async Task AssertOwnerIsBlind(LiveInterview interview, TeamOutcome refusal)
+    private async Task AssertOwnerIsBlind(LiveInterview interview, Refusal refusal)
     {
         Assert.Empty(await CountUndecided(Team.Owner));
-        Assert.Equal(TeamOutcome.Succeeded, await Decide(Team.Curator, interview, Decision.Decline));
+        (await Decide(Team.Curator, interview, Decision.Decline)).Succeeded();
 
         Assert.Null((await Read(interview.Id)).Decision);
         Assert.Empty((await Decisions.ListForInterview(Team.Owner, Team.Id, interview.Id, Later))!);
         Assert.Null(await Messages.ListRecipients(Team.Owner, Team.Id, [interview.Id], Later));
-        Assert.Equal(
-            TeamOutcome.NotFound, await Messages.Dismiss(Team.Owner, Team.Id, [interview.Id], Decision.Decline, Later));
+        Assert.IsType<Refusal.NotFound>(
+            (await Messages.Dismiss(Team.Owner, Team.Id, [interview.Id], Decision.Decline, Later)).Refusal);
         Assert.Equal(0, await Messages.CountUntold(Team.Owner, Team.Id, Later));
-        Assert.Equal(0, (await SendRejection(interview)).Value);
-        Assert.Equal(refusal, await Decide(Team.Owner, interview, Decision.Advance));
-        Assert.Equal(refusal, await _test.Service<CandidateDecisions>()
-            .DecideStages(Team.Owner, Team.Id, [], [interview.Id], Decision.Advance, "Why", Later));
+        Assert.Equal(0, (await SendRejection(interview)).Succeeded());
+        Assert.Equal(refusal, (await Decide(Team.Owner, interview, Decision.Advance)).Refusal);
+        Assert.Equal(refusal, (await _test.Service<CandidateDecisions>()
+            .DecideStages(Team.Owner, Team.Id, [], [interview.Id], Decision.Advance, "Why", Later)).Refusal);
     }
 
     private async Task TakeTest()
@@ -386,19 +389,17 @@ public abstract class InterviewDecisionTests(Database database)
         var set = await Team.Publishes(new FixedPart(_test.Question.Id));
         var request = new NewLiveInterview([Team.Curator, .. others]) { Candidate = candidate, Name = "Bo" };
         var started = await _test.Service<LiveInterviews>().Start(Team.Curator, Team.Id, set, request, Later);
-        await Submit(Team.Curator, started.Value);
-        return await Read(started.Value);
+        await Submit(Team.Curator, started.Succeeded());
+        return await Read(started.Succeeded());
     }
 
-    private async Task Submit(Guid user, Guid interview) => Assert.Equal(
-        TeamOutcome.Succeeded,
-        await _test.Service<Scorecards>()
-            .Submit(user, Team.Id, interview, new([new([])], Recommendation.StrongNo, ""), Later));
+    private async Task Submit(Guid user, Guid interview) => (await _test.Service<Scorecards>()
+        .Submit(user, Team.Id, interview, new([new([])], Recommendation.StrongNo, ""), Later)).Succeeded();
 
-    private Task<TeamOutcome> Decide(Guid user, LiveInterview interview, Decision decision) =>
+    private Task<Result<Done>> Decide(Guid user, LiveInterview interview, Decision decision) =>
         Decisions.Decide(user, Team.Id, [interview.Id], decision, "Ann was vague", Later);
 
-    private Task<TeamResult<int>> SendRejection(LiveInterview interview)
+    private Task<Result<int>> SendRejection(LiveInterview interview)
     {
         var letter = new DecisionMailing(Decision.Decline, "Sorry, Ann", [interview.Id])
         {
@@ -408,7 +409,8 @@ public abstract class InterviewDecisionTests(Database database)
     }
 
     private async Task<int> Copy(Guid round, Decision decision) =>
-        (await Messages.Send(Team.Owner, Team.Id, new(decision, "Our news", [round]) { IsCopied = true }, Later)).Value;
+        (await Messages.Send(
+            Team.Owner, Team.Id, new(decision, "Our news", [round]) { IsCopied = true }, Later)).Succeeded();
 
     private async Task<DecisionStatus> ReadStatus(Guid round) =>
         (await Messages.ListRecipients(Team.Owner, Team.Id, [round], Later))![0].Status;

@@ -11,6 +11,7 @@ using Interview.Data.Hiring.Records;
 using Interview.Data.Hiring.Reports;
 using Interview.Data.Hiring.Sets;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Upgrades;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
@@ -50,9 +51,9 @@ public abstract class LiveInterviewTests(Database database)
         Assert.Empty((await Get<InterviewDecisions>().ListForInterview(_team.Curator, _team.Id, hidden.Id, Cancel))!);
         Assert.Null(await Get<CandidateFiles>().Export(_team.Curator, _team.Id, candidate, FileCopy.Team, Cancel));
         Assert.Equal(0.5, (await Read(_team.Reviewer)).Share);
-        Assert.Equal(TeamOutcome.NotOnPanel, await Submit(_team.Reviewer, Full));
+        Assert.IsType<TeamRefusal.NotOnPanel>((await Submit(_team.Reviewer, Full)).Refusal);
 
-        Assert.Equal(TeamOutcome.Succeeded, await Submit(_team.Curator, Full));
+        (await Submit(_team.Curator, Full)).Succeeded();
         Assert.Equal(0.5, (await Read(_team.Curator)).Share); // the questions average 1 and 0
         var copy = await Get<CandidateFiles>().Export(_team.Curator, _team.Id, candidate, FileCopy.Candidate, Cancel);
         Assert.Equal([null, null], copy!.LiveInterviews[0].Interview.Scorecards.Select(scorecard => scorecard.By));
@@ -73,8 +74,8 @@ public abstract class LiveInterviewTests(Database database)
         [
             await Get<AssessmentReports>().GetRanking(user, _team.Id, assessment, Cancel),
             (await Get<AssessmentReports>().GetReport(user, _team.Id, candidate, Cancel))!.Candidate,
-            (await Get<ReportLinks>().Open(link.Value!, user, Cancel))!.Ranking,
-            (await Get<ReportLinks>().Open(link.Value!, reader: null, Cancel))!.Ranking,
+            (await Get<ReportLinks>().Open(link.Succeeded(), user, Cancel))!.Ranking,
+            (await Get<ReportLinks>().Open(link.Succeeded(), reader: null, Cancel))!.Ranking,
             await Get<CandidateProfiles>().Find(user, _team.Id, candidate, Cancel),
             await _team.ListCandidates(user),
             await Get<DecisionMessages>().ListRecipients(user, _team.Id, [candidate], Cancel),
@@ -83,9 +84,9 @@ public abstract class LiveInterviewTests(Database database)
 
         Assert.DoesNotMatch("\"Decline\"|Weak\"", JsonSerializer.Serialize(seen, EnumsAsText));
         Assert.Equal(0, await Get<DecisionMessages>().CountUntold(user, _team.Id, Cancel));
-        Assert.Equal(
-            TeamOutcome.ScorecardRequired,
-            await Get<CandidateDecisions>().Decide(user, _team.Id, candidate, Decision.Advance, "Fine", Cancel));
+        Assert.IsType<TeamRefusal.ScorecardRequired>(
+            (await Get<CandidateDecisions>().Decide(
+                user, _team.Id, candidate, Decision.Advance, "Fine", Cancel)).Refusal);
         await Submit(user, Full);
         var ranking = await Get<AssessmentReports>().GetRanking(user, _team.Id, assessment, Cancel);
         Assert.Equal(Decision.Decline, ranking![0].Decision);
@@ -121,7 +122,7 @@ public abstract class LiveInterviewTests(Database database)
         await Get<CandidateProfiles>().Merge(_team.Owner, _team.Id, candidate, _interview.Candidate.Id, Cancel);
 
         Assert.NotNull(await Get<LiveInterviewKits>().GetForInterview(_team.Viewer, _team.Id, _interview.Id, Cancel));
-        Assert.Equal(TeamOutcome.Succeeded, await Submit(_team.Viewer, Half));
+        (await Submit(_team.Viewer, Half)).Succeeded();
         Assert.Null((await Read(_team.Viewer)).Decision);
         var profile = Assert.Single((await Get<CandidateProfiles>().ListForTeam(_team.Viewer, _team.Id, Cancel))!);
         Assert.Null(Assert.Single(profile.Records).TestTitle);
@@ -153,8 +154,8 @@ public abstract class LiveInterviewTests(Database database)
         await Start();
         await Submit(_team.Owner, Half);
 
-        Assert.Equal(TeamOutcome.EditConflict, await Submit(_team.Owner, Full));
-        Assert.Equal(TeamOutcome.Succeeded, await Submit(_team.Owner, Full with { Version = 1 }));
+        Assert.IsType<TeamRefusal.EditConflict>((await Submit(_team.Owner, Full)).Refusal);
+        (await Submit(_team.Owner, Full with { Version = 1 })).Succeeded();
 
         var card = Assert.Single((await Read(_team.Viewer)).Scorecards);
         Assert.Equal((Recommendation.Yes, Recommendation.No), (card.Recommendation, card.FirstRecommendation));
@@ -181,10 +182,10 @@ public abstract class LiveInterviewTests(Database database)
 
         await Controls.Cancel(_team.Reviewer, _team.Id, _interview.Id, Cancel);
 
-        Assert.Equal(TeamOutcome.AlreadyInterviewed, refused.Outcome);
-        Assert.Equal(TeamOutcome.InterviewCanceled, await Submit(_team.Owner, Half));
+        Assert.IsType<TeamRefusal.AlreadyInterviewed>(refused.Refusal);
+        Assert.IsType<TeamRefusal.InterviewCanceled>((await Submit(_team.Owner, Half)).Refusal);
         Assert.Equal(LiveInterviewStatus.Canceled, (await Screens.Find(_interview.Key!, Cancel))!.Status);
-        Assert.True((await Get<LiveInterviews>().Start(_team.Owner, _team.Id, _set, again, Cancel)).Succeeded);
+        (await Get<LiveInterviews>().Start(_team.Owner, _team.Id, _set, again, Cancel)).Succeeded();
         Assert.Contains(TeamAction.CanceledInterview, await ListActions());
     }
 
@@ -245,7 +246,7 @@ public abstract class LiveInterviewTests(Database database)
 
         var outcome = await Submit(_team.Owner, Full with { Answers = [new([first, second]), new(null)] });
 
-        Assert.Equal(TeamOutcome.InvalidChoice, outcome);
+        Assert.IsType<TeamRefusal.InvalidChoice>(outcome.Refusal);
     }
 
     [Fact]
@@ -273,7 +274,7 @@ public abstract class LiveInterviewTests(Database database)
         Assert.Empty((await Get<Assessments>().ListForTeam(_team.Owner, _team.Id, Cancel))!);
         Assert.Empty((await Get<Scorecards>().List(other.Owner, other.Id, new(_interview.Id), Cancel))!);
         var outsider = await Controls.SetPanel(_team.Owner, _team.Id, _interview.Id, [other.Owner], Cancel);
-        Assert.Equal(TeamOutcome.InvalidPanel, outsider);
+        Assert.IsType<TeamRefusal.InvalidPanel>(outsider.Refusal);
     }
 
     [Fact]
@@ -315,7 +316,7 @@ public abstract class LiveInterviewTests(Database database)
     private async Task<LiveInterview> Read(Guid user) =>
         Assert.Single((await Get<Scorecards>().List(user, _team.Id, new(Set: _set), Cancel))!);
 
-    private Task<TeamOutcome> Submit(Guid user, Scorecard scorecard) =>
+    private Task<Result<Done>> Submit(Guid user, Scorecard scorecard) =>
         Get<Scorecards>().Submit(user, _team.Id, _interview.Id, scorecard, Cancel);
 
     private T Get<T>()

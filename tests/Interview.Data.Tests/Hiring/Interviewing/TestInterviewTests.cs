@@ -9,6 +9,7 @@ using Interview.Data.Hiring.Records;
 using Interview.Data.Hiring.Reports;
 using Interview.Data.Hiring.Sets;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -107,7 +108,7 @@ public abstract class TestInterviewTests(Database database)
         await Get<DecisionMessages>().Send(_team.Owner, _team.Id, message, Cancel);
         var answers = new Dictionary<string, string>(StringComparer.Ordinal) { ["gender"] = "Woman" };
 
-        Assert.Equal(TeamOutcome.Succeeded, await Get<DemographicSurveys>().Submit(link.Key, answers, Cancel));
+        (await Get<DemographicSurveys>().Submit(link.Key, answers, Cancel)).Succeeded();
         await Get<CandidateData>().Delete(_team.Owner, _team.Id, link.Candidate, Cancel);
         await using var db = database.Context();
         var tests = db.Assessments.Where(row => row.TeamId == _team.Id).Select(row => row.Id);
@@ -167,15 +168,15 @@ public abstract class TestInterviewTests(Database database)
         await Publish((Choice, Options));
         var attempt = await Attempt.Start(database, (await _team.Invites(_test)).Key);
         var request = new NewLiveInterview([_team.Owner]) { Candidate = attempt.Candidate };
-        var outcomes = new List<TeamOutcome> { await TryStart() };
+        var refusals = new List<Refusal?> { await TryStart() };
 
         await attempt.Submits();
-        outcomes.AddRange(await TryStart(), await TryStart());
+        refusals.AddRange(await TryStart(), await TryStart());
 
-        Assert.Equal([TeamOutcome.NotFound, TeamOutcome.Succeeded, TeamOutcome.AlreadyInterviewed], outcomes);
+        Assert.Equal([new Refusal.NotFound(), null, new TeamRefusal.AlreadyInterviewed()], refusals);
 
-        async Task<TeamOutcome> TryStart() =>
-            (await Get<LiveInterviews>().StartAboutTest(_team.Owner, _team.Id, request, Cancel)).Outcome;
+        async Task<Refusal?> TryStart() =>
+            (await Get<LiveInterviews>().StartAboutTest(_team.Owner, _team.Id, request, Cancel)).Refusal;
     }
 
     [Fact]
@@ -205,7 +206,7 @@ public abstract class TestInterviewTests(Database database)
         var started = await Get<LiveInterviews>()
             .Start(_team.Owner, _team.Id, set, new([_team.Owner]) { Candidate = candidate }, Cancel);
 
-        var kit = await GetKit(_team.Owner, started.Value);
+        var kit = await GetKit(_team.Owner, started.Succeeded());
         Assert.Equal([1, 2], kit!.Seen.Order());
         Assert.Empty(kit.Answers);
     }
@@ -240,8 +241,8 @@ public abstract class TestInterviewTests(Database database)
     {
         var request = new NewLiveInterview(panel is [] ? [_team.Owner] : panel) { Candidate = candidate };
         var started = await Get<LiveInterviews>().StartAboutTest(_team.Owner, _team.Id, request, Cancel);
-        Assert.Equal(TeamOutcome.Succeeded, started.Outcome);
-        return started.Value;
+        started.Succeeded();
+        return started.Succeeded();
     }
 
     private Task<LiveInterviewKit?> GetKit(Guid user, Guid interview) =>

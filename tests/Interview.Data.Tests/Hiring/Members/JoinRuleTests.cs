@@ -2,6 +2,7 @@ using Interview.Data.Hiring;
 using Interview.Data.Hiring.Members;
 using Interview.Data.Tests.Accounts;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 
 namespace Interview.Data.Tests.Hiring.Members;
 
@@ -60,8 +61,7 @@ public abstract class JoinRuleTests(Database database)
         var (team, company) = await TeamWithRule();
         var user = await TestTeam.Account(database);
         await TestTeam.SignsIn(database, user, $"user@{company.Domain}");
-        Assert.Equal(
-            TeamOutcome.Succeeded, await database.TeamStore.Remove(team.Owner, team.Id, user, Learner.Cancel));
+        (await database.TeamStore.Remove(team.Owner, team.Id, user, Learner.Cancel)).Succeeded();
 
         Assert.Equal(0, await TestTeam.SignsIn(database, user, $"user@{company.Domain}"));
 
@@ -77,7 +77,7 @@ public abstract class JoinRuleTests(Database database)
         await TestTeam.SignsIn(database, before, $"before@{company.Domain}");
         var rule = Assert.Single((await Rules.ListForTeam(team.Owner, team.Id, Learner.Cancel))!);
 
-        Assert.Equal(TeamOutcome.Succeeded, await Rules.Remove(team.Owner, team.Id, rule.Id, Learner.Cancel));
+        (await Rules.Remove(team.Owner, team.Id, rule.Id, Learner.Cancel)).Succeeded();
 
         Assert.Equal(0, await TestTeam.SignsIn(database, after, $"after@{company.Domain}"));
         Assert.NotNull(await database.TeamStore.Find(before, team.Id, Learner.Cancel));
@@ -91,11 +91,11 @@ public abstract class JoinRuleTests(Database database)
         await TestTeam.SignsIn(database, other.Owner, "owner@gmail.com");
 
         Assert.Empty((await Rules.ListEligibleCompanies(other.Owner, other.Id, Learner.Cancel))!);
-        Assert.Equal(
-            TeamOutcome.UnverifiedDomain,
-            await Rules.Set(other.Owner, other.Id, company, TeamRole.Viewer, Learner.Cancel));
-        Assert.Equal(TeamOutcome.UnverifiedDomain, await Rules.Set(
-            other.Owner, other.Id, new CompanySignIn("Company", "gmail.com"), TeamRole.Viewer, Learner.Cancel));
+        Assert.IsType<TeamRefusal.UnverifiedDomain>(
+            (await Rules.Set(other.Owner, other.Id, company, TeamRole.Viewer, Learner.Cancel)).Refusal);
+        Assert.IsType<TeamRefusal.UnverifiedDomain>((await Rules.Set(
+            other.Owner, other.Id, new CompanySignIn("Company", "gmail.com"), TeamRole.Viewer, Learner.Cancel))
+            .Refusal);
     }
 
     [Fact]
@@ -103,10 +103,9 @@ public abstract class JoinRuleTests(Database database)
     {
         var (team, company) = await TeamWithRule();
 
-        Assert.Equal(
-            TeamOutcome.InvalidChoice, await Rules.Set(team.Owner, team.Id, company, TeamRole.Owner, Learner.Cancel));
-        Assert.Equal(
-            TeamOutcome.Succeeded, await Rules.Set(team.Owner, team.Id, company, TeamRole.Curator, Learner.Cancel));
+        Assert.IsType<TeamRefusal.InvalidChoice>(
+            (await Rules.Set(team.Owner, team.Id, company, TeamRole.Owner, Learner.Cancel)).Refusal);
+        (await Rules.Set(team.Owner, team.Id, company, TeamRole.Curator, Learner.Cancel)).Succeeded();
 
         var rule = Assert.Single((await Rules.ListForTeam(team.Owner, team.Id, Learner.Cancel))!);
         Assert.Equal((company, TeamRole.Curator), (rule.Company, rule.Role));
@@ -118,7 +117,7 @@ public abstract class JoinRuleTests(Database database)
         var company = new CompanySignIn("Company", $"{team.Id:n}.example");
         await TestTeam.SignsIn(database, team.Owner, $"owner@{company.Domain}");
         Assert.Equal([company], await Rules.ListEligibleCompanies(team.Owner, team.Id, Learner.Cancel));
-        Assert.Equal(TeamOutcome.Succeeded, await Rules.Set(team.Owner, team.Id, company, role, Learner.Cancel));
+        (await Rules.Set(team.Owner, team.Id, company, role, Learner.Cancel)).Succeeded();
         return (team, company);
     }
 }

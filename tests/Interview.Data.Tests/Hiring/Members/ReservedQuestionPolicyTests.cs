@@ -1,5 +1,6 @@
 using Interview.Data.Hiring.Members;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Tests.Hiring.Members;
@@ -22,7 +23,7 @@ public sealed class ReservedQuestionPolicyTests : IAsyncLifetime
 
         var team = await _database.TeamStore.CreateWithReservedQuestions(owner, "Payments", Cancel);
 
-        Assert.True((await _database.TeamStore.Find(owner, team.Value, Cancel))!.HasReservedQuestions);
+        Assert.True((await _database.TeamStore.Find(owner, team.Succeeded(), Cancel))!.HasReservedQuestions);
     }
 
     [Fact]

@@ -22,9 +22,9 @@ public abstract class TeamTests(Database database)
 
         var id = await TeamStore.Create(user, " Payments ", Learner.Cancel);
 
-        Assert.Equal([new Membership(id.Value, "Payments", TeamRole.Owner)],
+        Assert.Equal([new Membership(id.Succeeded(), "Payments", TeamRole.Owner)],
             await TeamStore.ListForUser(user, Learner.Cancel));
-        var found = await TeamStore.Find(user, id.Value, Learner.Cancel);
+        var found = await TeamStore.Find(user, id.Succeeded(), Learner.Cancel);
         Assert.Equal((user, TeamRole.Owner), (found!.Members.Single().Id, found.Members.Single().Role));
     }
 
@@ -34,12 +34,11 @@ public abstract class TeamTests(Database database)
         var visitor = await database.Visitors.Create(Learner.Cancel);
         var user = await TestTeam.Account(database);
 
-        Assert.Equal(TeamOutcome.NotFound, (await TeamStore.Create(visitor, "Payments", Learner.Cancel)).Outcome);
-        Assert.Equal(TeamOutcome.InvalidTeamName, (await TeamStore.Create(user, " ", Learner.Cancel)).Outcome);
-        Assert.Equal(
-            TeamOutcome.InvalidTeamName,
+        Assert.IsType<Refusal.NotFound>((await TeamStore.Create(visitor, "Payments", Learner.Cancel)).Refusal);
+        Assert.IsType<TeamRefusal.InvalidTeamName>((await TeamStore.Create(user, " ", Learner.Cancel)).Refusal);
+        Assert.IsType<TeamRefusal.InvalidTeamName>(
             (await TeamStore.Create(
-                user, new string('x', TeamStore.MaxNameLength + 1), Learner.Cancel)).Outcome);
+                user, new string('x', TeamStore.MaxNameLength + 1), Learner.Cancel)).Refusal);
     }
 
     [Fact]
@@ -50,8 +49,8 @@ public abstract class TeamTests(Database database)
         var created = await Task.WhenAll(Enumerable.Range(0, TeamStore.MaxOwned + 3)
             .Select(_ => TeamStore.Create(user, "Payments", Learner.Cancel)));
 
-        Assert.Equal(TeamStore.MaxOwned, created.Count(result => result.Succeeded));
-        Assert.Equal(3, created.Count(result => result.Outcome == TeamOutcome.TooManyTeams));
+        Assert.Equal(TeamStore.MaxOwned, created.Count(result => result is Guid));
+        Assert.Equal(3, created.Count(result => result is TeamRefusal.TooManyTeams));
     }
 
     [Theory]
@@ -64,33 +63,31 @@ public abstract class TeamTests(Database database)
         var set = await team.Publishes(new FixedPart(database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a")).Id));
         var terms = TestTeam.Terms(database) with { Title = text };
 
-        Assert.Equal(
-            TeamOutcome.InvalidTeamName, (await TeamStore.Create(team.Owner, text, Learner.Cancel)).Outcome);
-        Assert.Equal(
-            TeamOutcome.InvalidTeamName, await TeamStore.Rename(team.Owner, team.Id, text, Learner.Cancel));
-        Assert.Equal(
-            TeamOutcome.InvalidTerms,
-            (await database.Assessments.Create(team.Owner, team.Id, set, 1, terms, Learner.Cancel)).Outcome);
-        Assert.Equal(
-            TeamOutcome.InvalidPerson,
+        Assert.IsType<TeamRefusal.InvalidTeamName>(
+            (await TeamStore.Create(team.Owner, text, Learner.Cancel)).Refusal);
+        Assert.IsType<TeamRefusal.InvalidTeamName>(
+            (await TeamStore.Rename(team.Owner, team.Id, text, Learner.Cancel)).Refusal);
+        Assert.IsType<TeamRefusal.InvalidTerms>(
+            (await database.Assessments.Create(team.Owner, team.Id, set, 1, terms, Learner.Cancel)).Refusal);
+        Assert.IsType<TeamRefusal.InvalidPerson>(
             (await database.Repeatable.InviteAll(
                 team.Owner, team.Id, await team.Assesses(
-                    set), [new NewCandidate(text, "a@example.org")], Learner.Cancel)).Outcome);
+                    set), [new NewCandidate(text, "a@example.org")], Learner.Cancel)).Refusal);
     }
 
     [Fact]
     public async Task An_invitation_that_ended_with_its_makers_role_does_not_come_back_with_it()
     {
         var team = await TestTeam.Create(database);
-        Assert.Equal(TeamOutcome.Succeeded, await Makes(TeamRole.Owner));
+        (await Makes(TeamRole.Owner)).Succeeded();
         var key = (await TeamStore.Invite(team.Curator, team.Id, TeamRole.Owner, Learner.Cancel))!;
 
-        Assert.Equal(TeamOutcome.Succeeded, await Makes(TeamRole.Curator));
-        Assert.Equal(TeamOutcome.Succeeded, await Makes(TeamRole.Owner));
+        (await Makes(TeamRole.Curator)).Succeeded();
+        (await Makes(TeamRole.Owner)).Succeeded();
 
         Assert.Null(await TeamStore.FindOffer(key, Learner.Cancel));
 
-        Task<TeamOutcome> Makes(TeamRole role) =>
+        Task<Result<Done>> Makes(TeamRole role) =>
             TeamStore.ChangeRole(team.Owner, team.Id, team.Curator, role, Learner.Cancel);
     }
 
@@ -100,8 +97,7 @@ public abstract class TeamTests(Database database)
         var team = await TestTeam.Create(database);
         var (ours, other) = (await Tries(team), await Tries(await team.Again()));
 
-        Assert.Equal(
-            TeamOutcome.Succeeded, await TeamStore.Remove(team.Curator, team.Id, team.Curator, Learner.Cancel));
+        (await TeamStore.Remove(team.Curator, team.Id, team.Curator, Learner.Cancel)).Succeeded();
 
         Assert.Null(await database.Sessions.Find(team.Curator, ours, Learner.Cancel));
         Assert.NotNull(await database.Sessions.Find(team.Curator, other, Learner.Cancel));
@@ -132,14 +128,13 @@ public abstract class TeamTests(Database database)
         await TeamStore.ChangeRole(team.Owner, team.Id, team.Curator, TeamRole.Owner, Learner.Cancel);
         await TeamStore.ChangeRole(team.Owner, team.Id, team.Reviewer, TeamRole.Owner, Learner.Cancel);
         await TeamStore.Remove(team.Curator, team.Id, team.Owner, Learner.Cancel);
-        Assert.Equal(TeamOutcome.Succeeded, await leftovers.Keep(team.Reviewer, team.Id, team.Owner, Learner.Cancel));
+        (await leftovers.Keep(team.Reviewer, team.Id, team.Owner, Learner.Cancel)).Succeeded();
         Assert.Empty(await Kinds());
 
         await TeamStore.Remove(team.Curator, team.Id, team.Reviewer, Learner.Cancel);
 
         Assert.Equal([GrantKind.Key, GrantKind.Webhook, GrantKind.JoinRule], await Kinds());
-        Assert.Equal(
-            TeamOutcome.Succeeded, await leftovers.Withdraw(team.Curator, team.Id, team.Owner, Learner.Cancel));
+        (await leftovers.Withdraw(team.Curator, team.Id, team.Owner, Learner.Cancel)).Succeeded();
         Assert.Empty((await database.Webhooks.ListForTeam(team.Curator, team.Id, Learner.Cancel))!);
         Assert.Empty((await database.JoinRules.ListForTeam(team.Curator, team.Id, Learner.Cancel))!);
 
@@ -170,8 +165,7 @@ public abstract class TeamTests(Database database)
         var team = await TestTeam.Create(database);
         var withdrawn = (await TeamStore.Invite(team.Owner, team.Id, TeamRole.Viewer, Learner.Cancel))!;
         var invitation = Assert.Single((await TeamStore.ListInvitations(team.Owner, team.Id, Learner.Cancel))!);
-        Assert.Equal(
-            TeamOutcome.Succeeded, await TeamStore.Withdraw(team.Owner, team.Id, invitation.Id, Learner.Cancel));
+        (await TeamStore.Withdraw(team.Owner, team.Id, invitation.Id, Learner.Cancel)).Succeeded();
         var old = (await TeamStore.Invite(team.Owner, team.Id, TeamRole.Viewer, Learner.Cancel))!;
         database.Clock.Advance(TimeSpan.FromDays(7));
         var user = await TestTeam.Account(database);
@@ -197,16 +191,13 @@ public abstract class TeamTests(Database database)
     {
         var team = await TestTeam.Create(database);
 
-        Assert.Equal(
-            TeamOutcome.LastOwner, await TeamStore.Remove(team.Owner, team.Id, team.Owner, Learner.Cancel));
-        Assert.Equal(TeamOutcome.LastOwner, await TeamStore.ChangeRole(
-            team.Owner, team.Id, team.Owner, TeamRole.Viewer, Learner.Cancel));
+        Assert.IsType<TeamRefusal.LastOwner>(
+            (await TeamStore.Remove(team.Owner, team.Id, team.Owner, Learner.Cancel)).Refusal);
+        Assert.IsType<TeamRefusal.LastOwner>((await TeamStore.ChangeRole(
+            team.Owner, team.Id, team.Owner, TeamRole.Viewer, Learner.Cancel)).Refusal);
 
-        Assert.Equal(
-            TeamOutcome.Succeeded,
-            await TeamStore.ChangeRole(team.Owner, team.Id, team.Viewer, TeamRole.Owner, Learner.Cancel));
-        Assert.Equal(
-            TeamOutcome.Succeeded, await TeamStore.Remove(team.Owner, team.Id, team.Owner, Learner.Cancel));
+        (await TeamStore.ChangeRole(team.Owner, team.Id, team.Viewer, TeamRole.Owner, Learner.Cancel)).Succeeded();
+        (await TeamStore.Remove(team.Owner, team.Id, team.Owner, Learner.Cancel)).Succeeded();
         Assert.Null(await TeamStore.Find(team.Owner, team.Id, Learner.Cancel));
     }
 
@@ -220,7 +211,8 @@ public abstract class TeamTests(Database database)
             TeamStore.Remove(team.Owner, team.Id, team.Owner, Learner.Cancel),
             TeamStore.Remove(team.Curator, team.Id, team.Curator, Learner.Cancel));
 
-        Assert.Equal([TeamOutcome.Succeeded, TeamOutcome.LastOwner], left.Order());
+        Assert.Single(left, result => result is Done);
+        Assert.Single(left, result => result is TeamRefusal.LastOwner);
     }
 
     [Fact]
@@ -228,12 +220,10 @@ public abstract class TeamTests(Database database)
     {
         var team = await TestTeam.Create(database);
 
-        Assert.Equal(
-            TeamOutcome.NotFound, await TeamStore.Remove(team.Curator, team.Id, team.Viewer, Learner.Cancel));
-        Assert.Equal(
-            TeamOutcome.Succeeded, await TeamStore.Remove(team.Viewer, team.Id, team.Viewer, Learner.Cancel));
-        Assert.Equal(
-            TeamOutcome.Succeeded, await TeamStore.Remove(team.Owner, team.Id, team.Curator, Learner.Cancel));
+        Assert.IsType<Refusal.NotFound>(
+            (await TeamStore.Remove(team.Curator, team.Id, team.Viewer, Learner.Cancel)).Refusal);
+        (await TeamStore.Remove(team.Viewer, team.Id, team.Viewer, Learner.Cancel)).Succeeded();
+        (await TeamStore.Remove(team.Owner, team.Id, team.Curator, Learner.Cancel)).Succeeded();
     }
 
     [Fact]

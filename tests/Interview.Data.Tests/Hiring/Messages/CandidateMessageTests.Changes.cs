@@ -64,11 +64,12 @@ public abstract partial class CandidateMessageTests
         var answer = await database.Repeatable.InviteFirst(team.Curator, team.Id, First(team), Inviting("ann"), Cancel);
         await database.Delivers(state);
 
-        await CorrectEmail(team, answer.Value!.Links![0], "anne@example.org");
+        await CorrectEmail(team, answer.Succeeded().Links![0], "anne@example.org");
 
         database.Clock.Advance(TimeSpan.FromMinutes(1));
         Assert.Empty(await database.Delivers());
-        var invited = await database.Candidates.ListForAssessment(team.Owner, team.Id, answer.Value.Assessment, Cancel);
+        var invited = await database.Candidates.ListForAssessment(
+            team.Owner, team.Id, answer.Succeeded().Assessment, Cancel);
         Assert.Equal(InvitationStatus.Undelivered, Assert.Single(invited!).Status);
     }
 
@@ -98,7 +99,7 @@ public abstract partial class CandidateMessageTests
             team.Curator, team.Id, links[0].Candidate, extraMinutes: null, soon, Cancel);
 
         Assert.Equal(terms.ClosesAt, (await database.Links.Open(links[0].Key, null, Cancel))!.Deadline);
-        Assert.All([closed, updated], outcome => Assert.Equal(TeamOutcome.ShortensDeadline, outcome));
+        Assert.All([closed, updated], outcome => Assert.IsType<TeamRefusal.ShortensDeadline>(outcome.Refusal));
     }
 
     [Fact]
@@ -110,8 +111,8 @@ public abstract partial class CandidateMessageTests
         var first = await database.Assessments.UpdateTerms(team.Curator, team.Id, assessment, terms, Confirmed, Cancel);
         var again = await database.Assessments.UpdateTerms(team.Curator, team.Id, assessment, terms, Confirmed, Cancel);
 
-        Assert.True(Assert.Single(first.Value!).IsEmailed);
-        Assert.Empty(again.Value!);
+        Assert.True(Assert.Single(first.Succeeded()).IsEmailed);
+        Assert.Empty(again.Succeeded());
         Assert.Equal([new Email("ann@example.org", "Change", $"{terms.ClosesAt:O}")], await database.Delivers());
         Assert.Empty(await Reminders(team));
         Assert.Equal(terms.ClosesAt, (await database.Links.Open(links[0].Key, null, Cancel))!.Deadline);
@@ -127,7 +128,7 @@ public abstract partial class CandidateMessageTests
 
         var outcome = await database.Assessments.UpdateTerms(team.Curator, team.Id, assessment, terms, Cancel);
 
-        Assert.Equal(TeamOutcome.Succeeded, outcome);
+        outcome.Succeeded();
     }
 
     [Fact]
@@ -138,8 +139,8 @@ public abstract partial class CandidateMessageTests
 
         var second = await database.Assessments.CreatePublicLink(team.Curator, team.Id, assessment, 5, Cancel);
 
-        Assert.Equal(TeamOutcome.PublicLinkExists, second.Outcome);
-        Assert.NotNull(await database.Links.Open(first.Value!, null, Cancel));
+        Assert.IsType<TeamRefusal.PublicLinkExists>(second.Refusal);
+        Assert.NotNull(await database.Links.Open(first.Succeeded(), null, Cancel));
     }
 
     [Fact]
@@ -150,8 +151,8 @@ public abstract partial class CandidateMessageTests
 
         var second = await database.Assessments.ReplacePublicLink(team.Curator, team.Id, assessment, 5, Cancel);
 
-        Assert.Null(await database.Links.Open(first.Value!, null, Cancel));
-        Assert.NotNull(await database.Links.Open(second.Value!, null, Cancel));
+        Assert.Null(await database.Links.Open(first.Succeeded(), null, Cancel));
+        Assert.NotNull(await database.Links.Open(second.Succeeded(), null, Cancel));
     }
 
     private static DecisionMailing Declining(CandidateLink link) =>
@@ -160,8 +161,7 @@ public abstract partial class CandidateMessageTests
     private async Task<DecisionStatus> FindStatus(TestTeam team, CandidateLink link) =>
         (await Messages.ListRecipients(team.Curator, team.Id, [link.Candidate], Cancel))![0].Status;
 
-    private async Task CorrectEmail(TestTeam team, CandidateLink link, string email) => Assert.Equal(
-        TeamOutcome.Succeeded,
-        await database.Services.GetRequiredService<CandidateProfiles>()
-            .CorrectEmail(team.Curator, team.Id, link.Candidate, email, Cancel));
+    private async Task CorrectEmail(TestTeam team, CandidateLink link, string email) =>
+        (await database.Services.GetRequiredService<CandidateProfiles>()
+        .CorrectEmail(team.Curator, team.Id, link.Candidate, email, Cancel)).Succeeded();
 }

@@ -1,5 +1,4 @@
 using Interview.Data.Emails;
-using Interview.Data.Hiring;
 using Interview.Data.Hiring.Assessing;
 using Interview.Data.Hiring.Messages;
 using Interview.Data.Hiring.Records;
@@ -21,7 +20,7 @@ public abstract partial class CandidateMessageTests
         var answer = await database.Repeatable.InviteFirst(team.Curator, team.Id, First(team), Inviting("ann"), Cancel);
         var invitation = (await database.Emails.Take(Cancel))!;
 
-        var deadline = await CloseIn(team, answer.Value!.Assessment, days: 3);
+        var deadline = await CloseIn(team, answer.Succeeded().Assessment, days: 3);
         await database.Emails.RecordOutcome(invitation, EmailState.Sent, Cancel);
 
         database.Clock.Advance(EmailQueue.Lease);
@@ -57,7 +56,7 @@ public abstract partial class CandidateMessageTests
             for (var step = 0; step < 6; step++)
             {
                 var due = await database.Emails.Take(Cancel);
-                current = await Close(team, answer.Value!.Assessment, start.AddDays(random.Next(5, 8)));
+                current = await Close(team, answer.Succeeded().Assessment, start.AddDays(random.Next(5, 8)));
                 await Finish(due, random.Next(2) == 0 ? EmailState.Sent : EmailState.Delayed);
             }
 
@@ -116,7 +115,7 @@ public abstract partial class CandidateMessageTests
 
         var saved = await database.Assessments.UpdateTerms(team.Curator, team.Id, assessment, terms, Confirmed, Cancel);
 
-        Assert.False(Assert.Single(saved.Value!).IsEmailed);
+        Assert.False(Assert.Single(saved.Succeeded()).IsEmailed);
         Assert.Empty(await database.Delivers());
     }
 
@@ -187,7 +186,7 @@ public abstract partial class CandidateMessageTests
         var answer = await database.Repeatable.InviteFirst(team.Curator, team.Id, first, Inviting("ann"), Cancel);
         await database.Delivers(EmailState.Delayed);
 
-        await CloseIn(team, answer.Value!.Assessment, days: 3);
+        await CloseIn(team, answer.Succeeded().Assessment, days: 3);
 
         database.Clock.Advance(TimeSpan.FromMinutes(1));
         Assert.Equal(["Invitation", "Change"], (await database.Delivers()).Select(email => email.Subject));
@@ -245,7 +244,7 @@ public abstract partial class CandidateMessageTests
         var terms = (await database.Assessments.Find(team.Curator, team.Id, assessment, Cancel))!.Terms;
         var saved = await database.Assessments.UpdateTerms(
             team.Curator, team.Id, assessment, terms with { ClosesAt = closesAt }, Confirmed, Cancel);
-        Assert.Equal(TeamOutcome.Succeeded, saved.Outcome);
+        saved.Succeeded();
         return closesAt;
     }
 }

@@ -7,6 +7,7 @@ using Interview.Data.Hiring.Messages;
 using Interview.Data.Hiring.Reports;
 using Interview.Data.Hiring.Sets;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Hiring.Messages;
@@ -29,18 +30,18 @@ public abstract partial class CandidateMessageTests(Database database)
             database.Repeatable.InviteFirst(team.Curator, team.Id, first, inviting, Cancel)));
 
         var assessment = Assert.Single((await database.Assessments.ListForTeam(team.Owner, team.Id, Cancel))!).Id;
-        Assert.All(answers, answer => Assert.Equal(assessment, answer.Value!.Assessment));
+        Assert.All(answers, answer => Assert.Equal(assessment, answer.Succeeded().Assessment));
         Assert.Equal(1, Assert.Single((await database.Sets.ListForTeam(team.Owner, team.Id, Cancel))!).Version);
         Assert.True((await database.Candidates.ListForAssessment(team.Owner, team.Id, assessment, Cancel))!
             .Single().IsColleague);
-        Assert.Equal(answers[0].Value!.Links![0].Key, Assert.Single(await database.Delivers()).Text);
+        Assert.Equal(answers[0].Succeeded().Links![0].Key, Assert.Single(await database.Delivers()).Text);
     }
 
     [Theory]
-    [InlineData("a link in the email", TeamOutcome.InvalidTerms)]
-    [InlineData("a question that is gone", TeamOutcome.SetHasErrors)]
-    [InlineData("a team that approves its sets", TeamOutcome.ApprovalRequired)]
-    public async Task A_first_invitation_that_is_refused_leaves_nothing(string reason, TeamOutcome expected)
+    [InlineData("a link in the email", typeof(TeamRefusal.InvalidTerms))]
+    [InlineData("a question that is gone", typeof(TeamRefusal.SetHasErrors))]
+    [InlineData("a team that approves its sets", typeof(TeamRefusal.ApprovalRequired))]
+    public async Task A_first_invitation_that_is_refused_leaves_nothing(string reason, Type expected)
     {
         var team = await TestTeam.Create(database);
         await database.TeamStore.RequireApproval(
@@ -53,9 +54,9 @@ public abstract partial class CandidateMessageTests(Database database)
             _ => good,
         };
 
-        Assert.Equal(
+        Assert.IsType(
             expected,
-            (await database.Repeatable.InviteFirst(team.Curator, team.Id, first, Inviting("ann"), Cancel)).Outcome);
+            (await database.Repeatable.InviteFirst(team.Curator, team.Id, first, Inviting("ann"), Cancel)).Refusal);
 
         Assert.Empty((await database.Sets.ListForTeam(team.Owner, team.Id, Cancel))!);
     }
@@ -94,7 +95,7 @@ public abstract partial class CandidateMessageTests(Database database)
         database.Clock.Advance(TimeSpan.FromMinutes((minutes ?? 1) - 1));
 
         var offer = (await database.Links.Open(links[0].Key, browser, Cancel))!;
-        Assert.Equal(minutes, started.Succeeded ? offer.Minutes : null);
+        Assert.Equal(minutes, started is Guid ? offer.Minutes : null);
         Assert.Equal(minutes is null ? AttemptState.Ready : AttemptState.Here, offer.State);
         await using var db = database.Context();
         Assert.Equal(
@@ -118,8 +119,7 @@ public abstract partial class CandidateMessageTests(Database database)
         var sent = await Task.WhenAll(Enumerable.Range(0, 2).Select(_ =>
             Messages.Send(team.Curator, team.Id, letter, Cancel)));
 
-        Assert.Equal([0, 1], sent.Select(result => result.Value).Order());
-        Assert.All(sent, result => Assert.True(result.Succeeded));
+        Assert.Equal([0, 1], sent.Select(result => result.Succeeded()).Order());
         Assert.Equal(links[0].Key, Assert.Single(await database.Delivers(EmailState.Refused)).Text);
         Assert.Equal("Thank you.", (await database.Links.Open(links[0].Key, null, Cancel))!.Decision!.Message);
         Assert.Null((await database.Links.Open(links[1].Key, null, Cancel))!.Decision);
@@ -141,10 +141,9 @@ public abstract partial class CandidateMessageTests(Database database)
         var copies = database.Services.GetRequiredService<InvitationCopies>();
         var own = new Email($"{team.Curator:n}@example.org", "Test", "Hi");
 
-        Assert.Equal(
-            TeamOutcome.UnconfirmedEmail,
-            await copies.SendSample(team.Curator, team.Id, own with { Address = "ann@example.org" }, Cancel));
-        Assert.Equal(TeamOutcome.Succeeded, await copies.SendSample(team.Curator, team.Id, own, Cancel));
+        Assert.IsType<TeamRefusal.UnconfirmedEmail>(
+            (await copies.SendSample(team.Curator, team.Id, own with { Address = "ann@example.org" }, Cancel)).Refusal);
+        (await copies.SendSample(team.Curator, team.Id, own, Cancel)).Succeeded();
 
         Assert.Equal([own], await database.Delivers());
     }
@@ -165,7 +164,7 @@ public abstract partial class CandidateMessageTests(Database database)
     {
         var team = await TestTeam.Create(database);
         var answer = (await database.Repeatable.InviteFirst(
-            team.Curator, team.Id, First(team), Inviting(names), Cancel)).Value;
+            team.Curator, team.Id, First(team), Inviting(names), Cancel)).Succeeded();
         await database.Delivers();
         return (team, answer!.Assessment, answer.Links!);
     }
@@ -183,7 +182,7 @@ public abstract partial class CandidateMessageTests(Database database)
         ];
     }
 
-    private Task<TeamOutcome> Decide(TestTeam team, CandidateLink link, Decision decision) => database.Services
+    private Task<Result<Done>> Decide(TestTeam team, CandidateLink link, Decision decision) => database.Services
         .GetRequiredService<CandidateDecisions>()
         .Decide(team.Curator, team.Id, link.Candidate, decision, "For the team only", Cancel);
 }

@@ -134,7 +134,8 @@ public abstract class NewsTests(Database database)
     private async Task Finishes(TestTeam team, Guid assessment, bool isColleague = false)
     {
         var inviting = new InvitationRequest([new NewCandidate("Some Name", "")]) { AreColleagues = isColleague };
-        var answer = (await database.Repeatable.Invite(team.Curator, team.Id, assessment, inviting, Cancel)).Value;
+        var answer = (await database.Repeatable.Invite(
+            team.Curator, team.Id, assessment, inviting, Cancel)).Succeeded();
         await (await Attempt.Start(database, answer!.Links![0].Key)).Submits();
     }
 

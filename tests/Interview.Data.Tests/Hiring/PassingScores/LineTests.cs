@@ -3,6 +3,7 @@ using Interview.Data.Hiring.PassingScores;
 using Interview.Data.Hiring.Reports;
 using Interview.Data.Hiring.Sets;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Practice.Tests.Hiring;
 using Interview.Questions;
 
@@ -37,12 +38,12 @@ public abstract class LineTests(Database database)
         Assert.Equal(
             [round.Attempts[7].Candidate, udo],
             preview.Changes.Where(change => change.ChangesGroup).Select(change => change.Candidate));
-        Assert.Equal(TeamOutcome.Succeeded, await round.Applies(both));
+        (await round.Applies(both)).Succeeded();
         var corrected = await round.Overview();
         Assert.Equal(.862, corrected.Scale.Reliability!.Value, .0005);
         Assert.Equal(Decision.Open, corrected.Ranking.Single(candidate => candidate.Id == udo).Decision);
 
-        Assert.Equal(TeamOutcome.Succeeded, await round.Undoes(doubted, 1));
+        (await round.Undoes(doubted, 1)).Succeeded();
         Assert.Equal(first.Ranking, (await round.Overview()).Ranking.AsEnumerable());
 
         var without = (await round.Previews(new(doubted.ContentHash, "") { LeavesOut = true }))!;
@@ -68,15 +69,12 @@ public abstract class LineTests(Database database)
         Assert.Equal([false, true], sheet.Slots.Select(slot => slot.IsDisputed));
         Assert.Equal([3, 6], sheet.Slots[1].Others.Order());
         Assert.Equal((1.3, false), (Math.Round(scale.PassingScore!.Value, 9), scale.FollowsScores));
-        Assert.Equal(
-            TeamOutcome.EstimatesComplete,
-            await round.Service<Estimates>().Withdraw(team.Owner, team.Id, round.Id, round.Later));
-        Assert.Equal(
-            TeamOutcome.InvalidEstimate,
-            await round.Service<Estimates>().Save(team.Owner, team.Id, round.Id, 0, 11, round.Later));
-        Assert.Equal(
-            TeamOutcome.NotFound,
-            await round.Service<Estimates>().Save(team.Owner, team.Id, round.Id, 2, 5, round.Later));
+        Assert.IsType<TeamRefusal.EstimatesComplete>(
+            (await round.Service<Estimates>().Withdraw(team.Owner, team.Id, round.Id, round.Later)).Refusal);
+        Assert.IsType<TeamRefusal.InvalidEstimate>(
+            (await round.Service<Estimates>().Save(team.Owner, team.Id, round.Id, 0, 11, round.Later)).Refusal);
+        Assert.IsType<Refusal.NotFound>(
+            (await round.Service<Estimates>().Save(team.Owner, team.Id, round.Id, 2, 5, round.Later)).Refusal);
     }
 
     [Fact]
@@ -130,12 +128,12 @@ public abstract class LineTests(Database database)
         var round = await ScriptedRound.Create(team, first, second, (new DrawnPart(1, "consensus", 3, 3), 2));
         await round.AddAttempt(["0", "1", "1"]);
 
-        Assert.Equal(TeamOutcome.Succeeded, await round.Applies(new(drawn.ContentHash, "") { LeavesOut = true }));
+        (await round.Applies(new(drawn.ContentHash, "") { LeavesOut = true })).Succeeded();
 
         Assert.True((await round.Overview()).Ranking is [{ Points: 2, Highest: 4 }]);
-        Assert.Equal(
-            TeamOutcome.InvalidCorrection, await round.Applies(new(drawn.ContentHash, "") { LeavesOut = true }));
-        Assert.Equal(TeamOutcome.Succeeded, await round.Undoes(drawn, 1));
+        Assert.IsType<TeamRefusal.InvalidCorrection>(
+            (await round.Applies(new(drawn.ContentHash, "") { LeavesOut = true })).Refusal);
+        (await round.Undoes(drawn, 1)).Succeeded();
         Assert.True((await round.Overview()).Ranking is [{ Points: 1, Highest: 4 }]);
     }
 
@@ -146,11 +144,12 @@ public abstract class LineTests(Database database)
         var only = await ScriptedRound.Choice(team);
         var round = await ScriptedRound.Create(team, (new FixedPart(only.Id), 1));
 
-        Assert.Equal(
-            TeamOutcome.InvalidCorrection, await round.Applies(new(only.ContentHash, "") { LeavesOut = true }));
+        Assert.IsType<TeamRefusal.InvalidCorrection>(
+            (await round.Applies(new(only.ContentHash, "") { LeavesOut = true })).Refusal);
         foreach (var key in new HashSet<int>[] { [], [0], [0, 3], [-1] })
         {
-            Assert.Equal(TeamOutcome.InvalidCorrection, await round.Applies(new(only.ContentHash, "") { Key = key }));
+            Assert.IsType<TeamRefusal.InvalidCorrection>(
+                (await round.Applies(new(only.ContentHash, "") { Key = key })).Refusal);
         }
     }
 

@@ -52,7 +52,7 @@ internal sealed class ScriptedRound
         TestTeam team, params IEnumerable<(SetPart Part, double Points)> parts)
     {
         var sets = team.Database.Sets;
-        var set = (await sets.Create(team.Curator, team.Id, "Senior", Learner.Cancel)).Value;
+        var set = (await sets.Create(team.Curator, team.Id, "Senior", Learner.Cancel)).Succeeded();
         var sections = parts.Select((one, index) => new SetSection($"Part {index}", one.Points, 1, false, [one.Part]));
         await sets.Save(team.Curator, team.Id, set, "Senior", new SetDefinition([.. sections], []), Learner.Cancel);
         Assert.Empty((await sets.Publish(team.Curator, team.Id, set, Learner.Cancel))!.Faults);
@@ -87,7 +87,7 @@ internal sealed class ScriptedRound
         return attempt;
     }
 
-    public Task<TeamOutcome> Marks(Guid member, Attempt attempt, int index, params int[] found) =>
+    public Task<Result<Done>> Marks(Guid member, Attempt attempt, int index, params int[] found) =>
         Service<BlindGrading>()
             .SaveGrade(member, Team.Id, Id, attempt.Seat.Session, new RubricGrade(index, [.. found]), Later);
 
@@ -95,8 +95,7 @@ internal sealed class ScriptedRound
     {
         foreach (var (slot, estimate) in estimates.Index())
         {
-            Assert.Equal(
-                TeamOutcome.Succeeded, await Service<Estimates>().Save(member, Team.Id, Id, slot, estimate, Later));
+            (await Service<Estimates>().Save(member, Team.Id, Id, slot, estimate, Later)).Succeeded();
         }
     }
 
@@ -106,9 +105,9 @@ internal sealed class ScriptedRound
     public async Task<CorrectionPreview?> Previews(CorrectionRequest request) =>
         await Service<Corrections>().Preview(Team.Curator, Team.Id, Id, request, Later);
 
-    public Task<TeamOutcome> Applies(CorrectionRequest request) =>
+    public Task<Result<Done>> Applies(CorrectionRequest request) =>
         Service<Corrections>().Apply(Team.Curator, Team.Id, Id, request, "It's ambiguous", Later);
 
-    public Task<TeamOutcome> Undoes(Question question, int number) =>
+    public Task<Result<Done>> Undoes(Question question, int number) =>
         Service<Corrections>().Undo(Team.Curator, Team.Id, Id, question.ContentHash, number, Later);
 }

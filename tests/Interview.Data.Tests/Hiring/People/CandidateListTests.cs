@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Interview.Data.Hiring;
 using Interview.Data.Hiring.Interviewing;
 using Interview.Data.Hiring.Messages;
 using Interview.Data.Hiring.People.Table;
@@ -125,7 +124,7 @@ public abstract class CandidateListTests(Database database) : IAsyncLifetime
         await Submit(_team.Owner, await StartInterview("Cy", _team.Owner), Recommendation.Yes);
         var before = await DescribeEveryView(_team.Reviewer);
 
-        Assert.Equal(TeamOutcome.Succeeded, await _team.Grades(_team.Owner, bo, new(0, [0, 1])));
+        (await _team.Grades(_team.Owner, bo, new(0, [0, 1]))).Succeeded();
         await Decide(ana, Decision.Advance);
         await Submit(_team.Owner, await StartInterview("Ana", _team.Owner), Recommendation.StrongYes);
 
@@ -190,7 +189,7 @@ public abstract class CandidateListTests(Database database) : IAsyncLifetime
         database.Clock.Advance(TimeSpan.FromSeconds(1));
         var links = await database.Repeatable.InviteAll(
             _team.Curator, _team.Id, _test, [new(name, $"{name}@example.org")], Cancel);
-        var attempt = await Attempt.Start(database, links.Value![0].Key);
+        var attempt = await Attempt.Start(database, links.Succeeded()[0].Key);
         if (answer is not null)
         {
             await attempt.Answers(0, OpenQuestion.Submission("", answer));
@@ -204,18 +203,18 @@ public abstract class CandidateListTests(Database database) : IAsyncLifetime
     {
         database.Clock.Advance(TimeSpan.FromSeconds(1));
         var request = new NewLiveInterview(panel) { Name = name, Email = $"{name}@example.org" };
-        return (await Get<LiveInterviews>().Start(_team.Curator, _team.Id, _set, request, Cancel)).Value;
+        return (await Get<LiveInterviews>().Start(_team.Curator, _team.Id, _set, request, Cancel)).Succeeded();
     }
 
     private async Task Submit(Guid user, Guid interview, Recommendation recommendation, int version = 0)
     {
         var card = new Scorecard([new([0])], recommendation, "") { Version = version };
-        Assert.Equal(TeamOutcome.Succeeded, await Get<Scorecards>().Submit(user, _team.Id, interview, card, Cancel));
+        (await Get<Scorecards>().Submit(user, _team.Id, interview, card, Cancel)).Succeeded();
     }
 
-    private async Task Decide(Guid candidate, Decision decision) => Assert.Equal(
-        TeamOutcome.Succeeded,
-        await Get<CandidateDecisions>().Decide(_team.Curator, _team.Id, candidate, decision, "A reason", Cancel));
+    private async Task Decide(Guid candidate, Decision decision) =>
+        (await Get<CandidateDecisions>().Decide(
+            _team.Curator, _team.Id, candidate, decision, "A reason", Cancel)).Succeeded();
 
     private T Get<T>()
         where T : notnull => database.Services.GetRequiredService<T>();

@@ -163,7 +163,7 @@ public abstract class CandidateProfileTests(Database database) : IAsyncLifetime
 
         var result = await Get<LiveInterviews>().Start(_team.Owner, _team.Id, _set, request, Cancel);
 
-        Assert.Equal(TeamOutcome.InvalidPerson, result.Outcome);
+        Assert.IsType<TeamRefusal.InvalidPerson>(result.Refusal);
     }
 
     private async Task<Guid> Invite(string name, string email)
@@ -171,7 +171,7 @@ public abstract class CandidateProfileTests(Database database) : IAsyncLifetime
         database.Clock.Advance(TimeSpan.FromSeconds(1));
         var links =
             await database.Repeatable.InviteAll(_team.Curator, _team.Id, _assessment, [new(name, email)], Cancel);
-        return links.Value![0].Candidate;
+        return links.Succeeded()[0].Candidate;
     }
 
     private async Task<Guid> StartInterview(string name, string email, Guid? known = null)
@@ -179,7 +179,7 @@ public abstract class CandidateProfileTests(Database database) : IAsyncLifetime
         database.Clock.Advance(TimeSpan.FromSeconds(1));
         var request = new NewLiveInterview([_team.Owner]) { Name = name, Email = email, Candidate = known };
         var started = await Get<LiveInterviews>().Start(_team.Owner, _team.Id, _set, request, Cancel);
-        return (await Get<Scorecards>().List(_team.Owner, _team.Id, new(started.Value), Cancel))![0].Candidate.Id;
+        return (await Get<Scorecards>().List(_team.Owner, _team.Id, new(started.Succeeded()), Cancel))![0].Candidate.Id;
     }
 
     private async Task<IReadOnlyList<CandidateProfile>> List() =>

@@ -41,7 +41,7 @@ public abstract class PublicSignUpTests(Database database) : IAsyncLifetime
         _set = await _team.Publishes(new FixedPart(question.Id));
         _assessment = await _team.Assesses(_set);
         var link = await database.Assessments.CreatePublicLink(_team.Owner, _team.Id, _assessment, 9, Cancel);
-        _publicKey = link.Value!;
+        _publicKey = link.Succeeded();
     }
 
     public async ValueTask DisposeAsync()
@@ -113,7 +113,7 @@ public abstract class PublicSignUpTests(Database database) : IAsyncLifetime
 
         Assert.Equal(TrackingState.NotInvited, tracking!.State);
         Assert.Empty(conflicts!);
-        var invited = Assert.Single(answer.Value!.Links ?? []).Candidate;
+        var invited = Assert.Single(answer.Succeeded().Links ?? []).Candidate;
         var table = await _team.ListCandidates(_team.Curator);
         Assert.False(table.Rows.Single(row => row.Main.Record == invited).HasSharedEmail);
     }
@@ -180,7 +180,7 @@ public abstract class PublicSignUpTests(Database database) : IAsyncLifetime
         var answer = await database.Repeatable.Invite(
             _team.Curator, _team.Id, _assessment, new([new(Name, Address)]), Cancel);
 
-        Assert.Equal([Address], answer.Value!.Known);
+        Assert.Equal([Address], answer.Succeeded().Known);
     }
 
     [Fact]
@@ -236,7 +236,7 @@ public abstract class PublicSignUpTests(Database database) : IAsyncLifetime
         var key = await EmailNewLink(stranger.Candidate, EmailState.Sent);
         var recipient = await database.Visitors.Create(Cancel);
 
-        Assert.Equal(attempt.Candidate, (await database.Seats.Continue(key, recipient, Cancel)).Value);
+        Assert.Equal(attempt.Candidate, (await database.Seats.Continue(key, recipient, Cancel)).Succeeded());
         await database.Seats.Start(key, recipient, Cancel);
 
         Assert.Equal(2, (await ListPeople()).Count);
@@ -259,9 +259,9 @@ public abstract class PublicSignUpTests(Database database) : IAsyncLifetime
         database.Clock.Advance(TimeSpan.FromSeconds(1));
         var browser = await database.Visitors.Create(Cancel);
         var key = await database.Links.Enroll(_publicKey, browser, name, Address, Cancel);
-        Assert.Equal(TeamOutcome.Succeeded, key.Outcome);
-        var offer = await database.Links.Open(key.Value!, browser, Cancel);
-        return new CandidateLink(offer!.Candidate!.Value, key.Value!);
+        key.Succeeded();
+        var offer = await database.Links.Open(key.Succeeded(), browser, Cancel);
+        return new CandidateLink(offer!.Candidate!.Value, key.Succeeded());
     }
 
     private async Task<Guid> Invite(string email = Address)
@@ -269,7 +269,7 @@ public abstract class PublicSignUpTests(Database database) : IAsyncLifetime
         database.Clock.Advance(TimeSpan.FromSeconds(1));
         var links =
             await database.Repeatable.InviteAll(_team.Curator, _team.Id, _assessment, [new(Name, email)], Cancel);
-        return links.Value![0].Candidate;
+        return links.Succeeded()[0].Candidate;
     }
 
     private async Task<Guid> StartInterview(Guid? known = null)
@@ -277,8 +277,8 @@ public abstract class PublicSignUpTests(Database database) : IAsyncLifetime
         database.Clock.Advance(TimeSpan.FromSeconds(1));
         var request = new NewLiveInterview([_team.Owner]) { Name = Name, Email = Address, Candidate = known };
         var started = await Get<LiveInterviews>().Start(_team.Owner, _team.Id, _set, request, Cancel);
-        Assert.Equal(TeamOutcome.Succeeded, started.Outcome);
-        return started.Value;
+        started.Succeeded();
+        return started.Succeeded();
     }
 
     private async Task<string> EmailNewLink(Guid candidate, EmailState state)
@@ -286,7 +286,7 @@ public abstract class PublicSignUpTests(Database database) : IAsyncLifetime
         var link = await Get<InvitationCopies>().Renew(_team.Curator, _team.Id, candidate, Cancel);
         var due = await Get<EmailQueue>().Take(Cancel);
         await Get<EmailQueue>().RecordOutcome(due!, state, Cancel);
-        return link.Value!.Key;
+        return link.Succeeded().Key;
     }
 
     private async Task<IReadOnlyList<CandidateProfile>> ListPeople() =>

@@ -103,18 +103,18 @@ public abstract class RecordTests(Database database)
         var round = await Round.Create(database);
         var (team, groups) = (round.Team, round.Service<DemographicSurveys>());
         var links = await round.Invites(60);
-        Assert.Equal(TeamOutcome.NotFound, await Say(links[0], "Man"));
+        Assert.IsType<Refusal.NotFound>((await Say(links[0], "Man")).Refusal);
         await round.Sends(Decision.Advance, links[..18].ConvertAll(link => link.Candidate));
         await round.Sends(Decision.Decline, links[18..].ConvertAll(link => link.Candidate));
 
-        Assert.Equal(TeamOutcome.InvalidChoice, await Say(links[0], "Robot"));
+        Assert.IsType<TeamRefusal.InvalidChoice>((await Say(links[0], "Robot")).Refusal);
         foreach (var (some, group) in new[] { (0..8, "Man"), (8..12, "Woman"), (18..28, "Man"), (28..42, "Woman") })
         {
             var outcomes = await Task.WhenAll(links[some].Select(link => Say(link, group)));
-            Assert.All(outcomes, outcome => Assert.Equal(TeamOutcome.Succeeded, outcome));
+            Assert.All(outcomes, outcome => outcome.Succeeded());
         }
 
-        Assert.Equal(TeamOutcome.AlreadySubmitted, await Say(links[0], "Woman"));
+        Assert.IsType<TeamRefusal.AlreadySubmitted>((await Say(links[0], "Woman")).Refusal);
         Assert.Empty(await Table());
         database.Clock.Advance(TimeSpan.FromDays(7));
         Assert.Equal([("Man", .4068, 1, 1), ("Woman", .1967, .48, .289)], await Table());
@@ -122,7 +122,7 @@ public abstract class RecordTests(Database database)
         await database.CandidateData.Delete(team.Owner, team.Id, links[59].Candidate, Cancel);
         Assert.Equal([("Man", .4068, 1, 1), ("Woman", .1967, .48, .289)], await Table());
 
-        Task<TeamOutcome> Say(CandidateLink link, string group) =>
+        Task<Result<Done>> Say(CandidateLink link, string group) =>
             groups.Submit(
                 link.Key, new Dictionary<string, string>(StringComparer.Ordinal) { ["gender"] = group }, Cancel);
 
@@ -210,13 +210,12 @@ public abstract class RecordTests(Database database)
         var corrected =
             await team.Writes(Round.Choice, "Which one elects?\n\n- [ ] Raft\n- [x] FTP\n- [ ] DNS", round.Question.Id);
         var asked = round.Question.ContentHash;
-        Assert.Equal(TeamOutcome.Succeeded, await database.Corrections.Apply(
-            team.Curator, team.Id, round.Assessment, new(asked, corrected.ContentHash), "Wrong key", round.Later));
+        (await database.Corrections.Apply(
+            team.Curator, team.Id, round.Assessment, new(asked, corrected.ContentHash), "Wrong key", round.Later))
+            .Succeeded();
         Assert.Equal(["candidate.decided open", "result.corrected"], await News());
 
-        Assert.Equal(
-            TeamOutcome.Succeeded,
-            await database.Corrections.Undo(team.Curator, team.Id, round.Assessment, asked, 1, round.Later));
+        (await database.Corrections.Undo(team.Curator, team.Id, round.Assessment, asked, 1, round.Later)).Succeeded();
         Assert.Equal(["candidate.decided decline", "result.corrected"], await News());
         Assert.Empty(await News());
 
@@ -242,15 +241,14 @@ public abstract class RecordTests(Database database)
         var round = await Round.Create(database);
         var (team, given) = (round.Team, round.Service<ViewerAccess>());
         var other = await team.Assesses(await team.Publishes(new FixedPart(round.Question.Id)));
-        var key = (await database.Keys.Create(team.Owner, team.Id, "Some name", ApiScopes.ReadResults, Cancel)).Value;
+        var key = (await database.Keys.Create(
+            team.Owner, team.Id, "Some name", ApiScopes.ReadResults, Cancel)).Succeeded();
         var viewer = await TestTeam.Account(database);
         await database.TeamStore.Join(
             viewer, (await database.TeamStore.Invite(team.Owner, team.Id, TeamRole.Viewer, Cancel))!, Cancel);
         Assert.Equal((0, 0, 0), await Sees(viewer));
 
-        Assert.Equal(
-            TeamOutcome.Succeeded,
-            await given.SetAssessments(team.Owner, team.Id, viewer, [other, Guid.NewGuid()], round.Later));
+        (await given.SetAssessments(team.Owner, team.Id, viewer, [other, Guid.NewGuid()], round.Later)).Succeeded();
         await database.TeamStore.ChangeRole(team.Owner, team.Id, viewer, TeamRole.Viewer, Cancel);
         await database.TeamStore.ChangeRole(team.Owner, team.Id, team.Viewer, TeamRole.Viewer, Cancel);
         await database.TeamStore.ChangeRole(team.Owner, team.Id, team.Reviewer, TeamRole.Viewer, Cancel);
@@ -259,7 +257,8 @@ public abstract class RecordTests(Database database)
         Assert.Equal((0, 0, 0), await Sees(team.Reviewer));
         Assert.Equal((2, 2, 1), await Sees(team.Viewer));
         Assert.Equal((2, 2, 1), await Sees((await database.Keys.Find(key!, Cancel))!.Key));
-        Assert.Equal(TeamOutcome.NotFound, await given.SetAssessments(team.Owner, team.Id, team.Curator, [], Cancel));
+        Assert.IsType<Refusal.NotFound>(
+            (await given.SetAssessments(team.Owner, team.Id, team.Curator, [], Cancel)).Refusal);
 
         async Task<(int Assessments, int Sets, int Questions)> Sees(Guid user) => (
             (await database.Assessments.ListForTeam(user, team.Id, Cancel))!.Count,

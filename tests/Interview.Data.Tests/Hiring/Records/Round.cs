@@ -1,4 +1,3 @@
-using Interview.Data.Hiring;
 using Interview.Data.Hiring.Assessing;
 using Interview.Data.Hiring.Members;
 using Interview.Data.Hiring.Messages;
@@ -50,7 +49,7 @@ internal sealed record Round(TestTeam Team, Guid Assessment, Question Question)
                 .. Enumerable.Range(1, count)
                     .Select(value => new NewCandidate("Ann", "a@example.org") { ExternalId = $"ats-{value}" }),
             ],
-            Later)).Value!,
+            Later)).Succeeded(),
     ];
 
     public async Task<(Attempt Attempt, string Key)> AddAttempt(string answer)
@@ -66,16 +65,16 @@ internal sealed record Round(TestTeam Team, Guid Assessment, Question Question)
     {
         foreach (var candidate in candidates)
         {
-            Assert.Equal(TeamOutcome.Succeeded, await Service<CandidateDecisions>()
-                .Decide(Team.Owner, Team.Id, candidate, decision, "Ann was clear", Later));
+            (await Service<CandidateDecisions>()
+                .Decide(Team.Owner, Team.Id, candidate, decision, "Ann was clear", Later)).Succeeded();
         }
     }
 
     public async Task Sends(Decision decision, params IReadOnlyList<Guid> candidates)
     {
         await Decides(decision, candidates);
-        Assert.Equal(TeamOutcome.Succeeded, (await Service<DecisionMessages>()
-            .Send(Team.Owner, Team.Id, new(decision, "Thank you", candidates), Later)).Outcome);
+        (await Service<DecisionMessages>()
+            .Send(Team.Owner, Team.Id, new(decision, "Thank you", candidates), Later)).Succeeded();
     }
 
     public async Task Emails(Decision decision, Guid candidate)
@@ -85,7 +84,7 @@ internal sealed record Round(TestTeam Team, Guid Assessment, Question Question)
         {
             CanEmail = true,
         };
-        Assert.Equal(1, (await Service<DecisionMessages>().Send(Team.Owner, Team.Id, letter, Later)).Value);
+        Assert.Equal(1, (await Service<DecisionMessages>().Send(Team.Owner, Team.Id, letter, Later)).Succeeded());
         await Database.Delivers();
     }
 

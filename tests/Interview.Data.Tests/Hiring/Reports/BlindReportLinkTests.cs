@@ -2,6 +2,7 @@ using Interview.Data.Hiring.Reports;
 using Interview.Data.Hiring.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Hiring.PassingScores;
+using Interview.Data.Tests.Shortcuts;
 
 namespace Interview.Data.Tests.Hiring.Reports;
 
@@ -15,7 +16,7 @@ public sealed class BlindReportLinkTests(SqliteWithoutBank fixture) : IClassFixt
         var attempt = await round.AddAttempt(["By votes."]);
         await round.Marks(team.Curator, attempt, 0, 0, 1);
         var links = round.Service<ReportLinks>();
-        var key = (await links.Share(team.Curator, team.Id, round.Id, 1, round.Later)).Value!;
+        var key = (await links.Share(team.Curator, team.Id, round.Id, 1, round.Later)).Succeeded();
 
         var waiting = Assert.Single((await links.Open(key, reader: null, round.Later))!.Ranking);
         await round.Marks(team.Reviewer, attempt, 0, 0, 1);

@@ -3,6 +3,7 @@ using Interview.Data.Hiring.Assessing;
 using Interview.Data.Hiring.Reports;
 using Interview.Data.Hiring.Sets;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Tests.Startup;
 using Interview.Data.Upgrades;
 using Interview.Questions;
@@ -75,7 +76,7 @@ public abstract class CorrectionTests(Database database)
         var round = await Round.Create(database, kind, asked, answer);
 
         var request = await round.Confirms(await round.Corrects(kind, corrected));
-        Assert.Equal(TeamOutcome.Succeeded, await round.Applies(request));
+        (await round.Applies(request)).Succeeded();
 
         var item = await round.Item(0);
         Assert.Equal((answer, carried, 1), (item.Response, item.Scoring.Result.Response, item.Score));
@@ -87,7 +88,7 @@ public abstract class CorrectionTests(Database database)
         var round = await Round.Create(database, $"{Fixes}{Renew}{Fence}".TrimEnd(), "Fix it.", "1");
 
         var request = await round.Confirms(await round.Corrects($"{Fixes}{Fence}{Renew}".TrimEnd(), "Fix it."));
-        Assert.Equal(TeamOutcome.Succeeded, await round.Applies(request));
+        (await round.Applies(request)).Succeeded();
 
         var item = await round.Item(0);
         Assert.Equal(("1", "0", 1), (item.Response, item.Scoring.Result.Response, item.Score));
@@ -116,17 +117,17 @@ public abstract class CorrectionTests(Database database)
         Assert.Equal(
             [("Raft", 1, 0, Decision.Advance), ("FTP", 0, 1, Decision.Open)],
             preview.Changes.Select(change => (change.Answer, (int)change.Before, (int)change.After, change.Decision)));
-        Assert.Equal(TeamOutcome.InvalidCorrectionReason, await round.Applies(request, reason: " "));
+        Assert.IsType<TeamRefusal.InvalidCorrectionReason>((await round.Applies(request, reason: " ")).Refusal);
         Assert.Equal("1 Advance, 0 Open, 0 Decline", await round.Overview());
 
-        Assert.Equal(TeamOutcome.Succeeded, await round.Applies(request));
-        Assert.Equal(TeamOutcome.InvalidCorrection, await round.Applies(request));
+        (await round.Applies(request)).Succeeded();
+        Assert.IsType<TeamRefusal.InvalidCorrection>((await round.Applies(request)).Refusal);
         Assert.Equal("0 Open, 1 Open, 0 Decline", await round.Overview());
         Assert.Equal(TeamAction.CorrectedQuestion, await round.LastAction());
 
         await round.Decides(Decision.Open, Decision.Advance);
-        Assert.Equal(TeamOutcome.Succeeded, await round.Undoes(1));
-        Assert.Equal(TeamOutcome.NotLatestCorrection, await round.Undoes(1));
+        (await round.Undoes(1)).Succeeded();
+        Assert.IsType<TeamRefusal.NotLatestCorrection>((await round.Undoes(1)).Refusal);
         Assert.Equal("1 Advance, 0 Open, 0 Decline", await round.Overview());
         Assert.Equal(TeamAction.UndidCorrection, await round.LastAction());
     }
@@ -137,10 +138,10 @@ public abstract class CorrectionTests(Database database)
         var round = await Round.Create(database, Choice, Asked, "0");
         await round.Applies(await round.Corrects(Choice, OtherKey));
 
-        Assert.Equal(TeamOutcome.Succeeded, await round.Applies(await round.Corrects(Choice, Asked)));
+        (await round.Applies(await round.Corrects(Choice, Asked))).Succeeded();
         Assert.Equal("1 Open", await round.Overview());
-        Assert.Equal(TeamOutcome.NotLatestCorrection, await round.Undoes(1));
-        Assert.Equal(TeamOutcome.Succeeded, await round.Undoes(2));
+        Assert.IsType<TeamRefusal.NotLatestCorrection>((await round.Undoes(1)).Refusal);
+        (await round.Undoes(2)).Succeeded();
         Assert.Equal("0 Open", await round.Overview());
     }
 
@@ -190,9 +191,9 @@ public abstract class CorrectionTests(Database database)
         await database.RunUpgradeStep<Step09Corrections>();
 
         Assert.Equal(("0 Open", 1), (await round.Overview(), (await round.Report()).Misscored));
-        Assert.Equal(TeamOutcome.Succeeded, await round.Applies(request));
+        (await round.Applies(request)).Succeeded();
         Assert.Equal(("1 Open", 0), (await round.Overview(), (await round.Report()).Misscored));
-        Assert.Equal(TeamOutcome.Succeeded, await round.Undoes(2));
+        (await round.Undoes(2)).Succeeded();
         Assert.Equal("0 Open", await round.Overview());
     }
 
@@ -207,7 +208,7 @@ public abstract class CorrectionTests(Database database)
         Assert.Equal(("0 Open, 0 Open, 0 Open", 1), (await round.Overview(), (await round.Report()).Misscored));
         var change = Assert.Single((await round.Previews(request)).Changes);
         Assert.Equal(("2", "2,000"), (change.Answer, change.Meant));
-        Assert.Equal(TeamOutcome.Succeeded, await round.Applies(request));
+        (await round.Applies(request)).Succeeded();
         Assert.Equal(("1 Open, 0 Open, 0 Open", 0), (await round.Overview(), (await round.Report()).Misscored));
     }
 
@@ -260,10 +261,10 @@ public abstract class CorrectionTests(Database database)
         public async Task<CorrectionPreview> Previews(CorrectionRequest request) =>
             (await Database.Corrections.Preview(Team.Curator, Team.Id, Assessment, request, Learner.Cancel))!;
 
-        public Task<TeamOutcome> Applies(CorrectionRequest request, string reason = "The key was wrong") =>
+        public Task<Result<Done>> Applies(CorrectionRequest request, string reason = "The key was wrong") =>
             Database.Corrections.Apply(Team.Curator, Team.Id, Assessment, request, reason, Later());
 
-        public Task<TeamOutcome> Undoes(int number) =>
+        public Task<Result<Done>> Undoes(int number) =>
             Database.Corrections.Undo(Team.Curator, Team.Id, Assessment, Question.ContentHash, number, Later());
 
         public async Task<AttemptItem> Item(int candidate) =>

@@ -6,6 +6,7 @@ using Interview.Data.Hiring.Reports;
 using Interview.Data.Hiring.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Hiring.PassingScores;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;
 
@@ -24,7 +25,7 @@ public abstract class DecisionTests(Database database)
         var (round, _) = await Play("0000", "0011", "1111");
         Assert.Equal([null, null, null], await LoadApiGroups());
 
-        Assert.Equal(TeamOutcome.Succeeded, await SetPassingScore(round, points));
+        (await SetPassingScore(round, points)).Succeeded();
 
         Assert.Equal([ScoreGroup.Above, halfCorrect, ScoreGroup.Below], await LoadApiGroups());
 
@@ -45,7 +46,7 @@ public abstract class DecisionTests(Database database)
 
         foreach (var invalid in new[] { 0, -1, 0.001, 4.01, double.NaN, double.PositiveInfinity })
         {
-            Assert.Equal(TeamOutcome.InvalidPassingScore, await SetPassingScore(round, invalid));
+            Assert.IsType<TeamRefusal.InvalidPassingScore>((await SetPassingScore(round, invalid)).Refusal);
         }
 
         await SetPassingScore(round, 3);
@@ -81,12 +82,12 @@ public abstract class DecisionTests(Database database)
         var link = await team.Invites(round.Id);
         Guid[] ids = [round.Attempts[0].Candidate, link.Candidate];
 
-        Assert.Equal(TeamOutcome.NotStarted, await DecideBoth());
+        Assert.IsType<TeamRefusal.NotStarted>((await DecideBoth()).Refusal);
         await Attempt.Start(database, link.Key);
-        Assert.Equal(TeamOutcome.StillRunning, await DecideBoth());
+        Assert.IsType<TeamRefusal.StillRunning>((await DecideBoth()).Refusal);
         Assert.Equal("Open", await LoadDecisions(round));
 
-        Task<TeamOutcome> DecideBoth() => round.Service<CandidateDecisions>()
+        Task<Result<Done>> DecideBoth() => round.Service<CandidateDecisions>()
             .DecideStages(team.Owner, team.Id, ids, [], Decision.Advance, "Why", round.Later);
     }
 
@@ -99,10 +100,10 @@ public abstract class DecisionTests(Database database)
         await db.Candidates.Where(row => row.Id == withdrawn)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Name, (string?)null), round.Later);
 
-        Assert.Equal(TeamOutcome.DataDeleted, await Decide(round, Decision.Advance, 0, 1, 2));
+        Assert.IsType<TeamRefusal.DataDeleted>((await Decide(round, Decision.Advance, 0, 1, 2)).Refusal);
         Assert.Equal("Open Open Open", await LoadDecisions(round));
 
-        Assert.Equal(TeamOutcome.Succeeded, await Decide(round, Decision.Advance, 0, 1));
+        (await Decide(round, Decision.Advance, 0, 1)).Succeeded();
         Assert.Equal("Advance Advance Open", await LoadDecisions(round));
     }
 
@@ -132,8 +133,7 @@ public abstract class DecisionTests(Database database)
         await SetPassingScore(round, 3);
         await Decide(round, Decision.Decline, 0);
 
-        Assert.Equal(
-            TeamOutcome.Succeeded, await round.Applies(new(first.ContentHash, "") { Key = new HashSet<int> { 1 } }));
+        (await round.Applies(new(first.ContentHash, "") { Key = new HashSet<int> { 1 } })).Succeeded();
 
         Assert.Equal("Decline", await LoadDecisions(round));
     }
@@ -167,17 +167,17 @@ public abstract class DecisionTests(Database database)
             isWanted, await round.Service<DemographicSurveys>().HasAnswered(link.Key, round.Later) is not null);
     }
 
-    private static Task<TeamOutcome> SetPassingScore(ScriptedRound round, double? points) =>
+    private static Task<Result<Done>> SetPassingScore(ScriptedRound round, double? points) =>
         round.Service<TypedPassingScores>().Save(round.Team.Owner, round.Team.Id, round.Id, points, round.Later);
 
-    private static Task<TeamOutcome> Decide(ScriptedRound round, Decision decision, params int[] indexes)
+    private static Task<Result<Done>> Decide(ScriptedRound round, Decision decision, params int[] indexes)
     {
         var ids = Array.ConvertAll(indexes, index => round.Attempts[index].Candidate);
         return round.Service<CandidateDecisions>()
             .DecideStages(round.Team.Owner, round.Team.Id, ids, [], decision, "Why", round.Later);
     }
 
-    private static Task<TeamResult<int>> SendRejection(ScriptedRound round, Guid candidate) =>
+    private static Task<Result<int>> SendRejection(ScriptedRound round, Guid candidate) =>
         round.Service<DecisionMessages>().Send(
             round.Team.Owner, round.Team.Id, new(Decision.Decline, "Sorry", [candidate]), round.Later);
 

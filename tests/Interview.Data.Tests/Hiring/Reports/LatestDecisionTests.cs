@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Interview.Data.Hiring;
 using Interview.Data.Hiring.Grading;
 using Interview.Data.Hiring.Integrations;
 using Interview.Data.Hiring.Interviewing;
@@ -13,6 +12,7 @@ using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Hiring.PassingScores;
 using Interview.Data.Tests.Hiring.Records;
 using Interview.Data.Tests.Hiring.Sets.Updating;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Upgrades;
 using Microsoft.EntityFrameworkCore;
 
@@ -293,7 +293,7 @@ public abstract class LatestDecisionTests(Database database) : IAsyncLifetime
     {
         var user = reader ?? Team.Owner;
         var links = _test.Service<ReportLinks>();
-        var key = (await links.Share(Team.Owner, Team.Id, _test.Assessment, days: 1, Later)).Value!;
+        var key = (await links.Share(Team.Owner, Team.Id, _test.Assessment, days: 1, Later)).Succeeded();
         var points = await _test.Service<PointTables>().GetForAssessment(user, Team.Id, _test.Assessment, Later);
         IEnumerable<RankedCandidate>[] readers =
         [
@@ -339,14 +339,13 @@ public abstract class LatestDecisionTests(Database database) : IAsyncLifetime
         var request = new NewLiveInterview([Team.Curator, .. others]) { Candidate = candidate, Name = "Annie" };
         var started = await _test.Service<LiveInterviews>().Start(Team.Curator, Team.Id, set.Value, request, Later);
         var scorecards = _test.Service<Scorecards>();
-        await scorecards.Submit(Team.Curator, Team.Id, started.Value, new([new([])], Recommendation.No, ""), Later);
-        return (await scorecards.List(Team.Curator, Team.Id, new(started.Value), Later))![0];
+        await scorecards.Submit(
+            Team.Curator, Team.Id, started.Succeeded(), new([new([])], Recommendation.No, ""), Later);
+        return (await scorecards.List(Team.Curator, Team.Id, new(started.Succeeded()), Later))![0];
     }
 
-    private async Task Decide(LiveInterview interview, Decision decision) => Assert.Equal(
-        TeamOutcome.Succeeded,
-        await _test.Service<InterviewDecisions>()
-            .Decide(Team.Curator, Team.Id, [interview.Id], decision, "Ann was vague", Later));
+    private async Task Decide(LiveInterview interview, Decision decision) => (await _test.Service<InterviewDecisions>()
+        .Decide(Team.Curator, Team.Id, [interview.Id], decision, "Ann was vague", Later)).Succeeded();
 }
 
 public sealed class LatestDecisionsOnSqlite(SqliteWithoutBank fixture)

@@ -53,7 +53,7 @@ internal sealed class RandomRound(ScriptedRound round, Random random)
     {
         var person = new NewCandidate($"Person {_started.Count}", $"person-{_started.Count}@example.org");
         var links = await Database.Repeatable.InviteAll(Team.Curator, Team.Id, round.Id, [person], round.Later);
-        var key = links.Value!.Single().Key;
+        var key = links.Succeeded().Single().Key;
         var attempt = await Attempt.Start(Database, key);
         await attempt.Answers(0, OpenQuestion.Submission("", "By votes."));
         await attempt.Answers(1, $"{random.Next(3)}");

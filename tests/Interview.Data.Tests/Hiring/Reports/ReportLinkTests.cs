@@ -3,6 +3,7 @@ using Interview.Data.Hiring;
 using Interview.Data.Hiring.Reports;
 using Interview.Data.Hiring.Sets;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -16,7 +17,7 @@ public abstract class ReportLinkTests(Database database)
     public async Task A_link_shows_the_ranking_until_it_expires()
     {
         var (team, assessment) = await Assessment();
-        var key = (await Links.Share(team.Curator, team.Id, assessment, 7, Learner.Cancel)).Value!;
+        var key = (await Links.Share(team.Curator, team.Id, assessment, 7, Learner.Cancel)).Succeeded();
 
         database.Clock.Advance(TimeSpan.FromDays(7) - TimeSpan.FromMilliseconds(1));
         var report = (await Links.Open(key, reader: null, Learner.Cancel))!;
@@ -31,12 +32,12 @@ public abstract class ReportLinkTests(Database database)
     public async Task A_withdrawn_link_works_no_more_and_the_other_one_does()
     {
         var (team, assessment) = await Assessment();
-        var withdrawn = (await Links.Share(team.Curator, team.Id, assessment, 1, Learner.Cancel)).Value!;
+        var withdrawn = (await Links.Share(team.Curator, team.Id, assessment, 1, Learner.Cancel)).Succeeded();
         database.Clock.Advance(TimeSpan.FromMilliseconds(1));
-        var other = (await Links.Share(team.Curator, team.Id, assessment, 1, Learner.Cancel)).Value!;
+        var other = (await Links.Share(team.Curator, team.Id, assessment, 1, Learner.Cancel)).Succeeded();
 
         var first = (await Links.ListForAssessment(team.Curator, team.Id, assessment, Learner.Cancel))![0];
-        Assert.Equal(TeamOutcome.Succeeded, await Links.Withdraw(team.Curator, team.Id, first.Id, Learner.Cancel));
+        (await Links.Withdraw(team.Curator, team.Id, first.Id, Learner.Cancel)).Succeeded();
 
         Assert.Null(await Links.Open(withdrawn, reader: null, Learner.Cancel));
         Assert.NotNull(await Links.Open(other, reader: null, Learner.Cancel));
@@ -49,16 +50,15 @@ public abstract class ReportLinkTests(Database database)
     {
         var (team, assessment) = await Assessment();
 
-        Assert.Equal(
-            TeamOutcome.InvalidLifetime,
-            (await Links.Share(team.Curator, team.Id, assessment, days, Learner.Cancel)).Outcome);
+        Assert.IsType<TeamRefusal.InvalidLifetime>(
+            (await Links.Share(team.Curator, team.Id, assessment, days, Learner.Cancel)).Refusal);
     }
 
     [Fact]
     public async Task The_database_holds_no_key()
     {
         var (team, assessment) = await Assessment();
-        var key = (await Links.Share(team.Curator, team.Id, assessment, 1, Learner.Cancel)).Value!;
+        var key = (await Links.Share(team.Curator, team.Id, assessment, 1, Learner.Cancel)).Succeeded();
 
         await using var db = database.Context();
         var stored = await db.ReportLinks

@@ -3,6 +3,7 @@ using Interview.Data.Hiring.Reports;
 using Interview.Data.Hiring.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Formats;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Questions.Kinds.Open;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -47,14 +48,14 @@ public abstract class ReportTests
         await attempt.Answers(1, OpenQuestion.Submission("0,1,2,3", "By votes of the majority."));
         await attempt.Submits();
 
-        Assert.Equal(TeamOutcome.InvalidGrades, await Mark(team, team.Owner, attempt, 4));
-        Assert.Equal(TeamOutcome.Succeeded, await Mark(team, team.Owner, attempt, 0, 1, 2));
+        Assert.IsType<TeamRefusal.InvalidGrades>((await Mark(team, team.Owner, attempt, 4)).Refusal);
+        (await Mark(team, team.Owner, attempt, 0, 1, 2)).Succeeded();
         var before = await Report(team, team.Reviewer, attempt);
         var links = database.Services.GetRequiredService<ReportLinks>();
-        var link = (await links.Share(team.Owner, team.Id, assessment, 1, Learner.Cancel)).Value!;
+        var link = (await links.Share(team.Owner, team.Id, assessment, 1, Learner.Cancel)).Succeeded();
         var shared = (await links.Open(link, team.Reviewer, Learner.Cancel))!.Ranking.Single();
         var outside = (await links.Open(link, reader: null, Learner.Cancel))!.Ranking.Single();
-        Assert.Equal(TeamOutcome.Succeeded, await Mark(team, team.Reviewer, attempt, 1));
+        (await Mark(team, team.Reviewer, attempt, 1)).Succeeded();
         var after = await Report(team, team.Reviewer, attempt);
 
         Assert.Null(before.Candidate.Name);
@@ -152,7 +153,7 @@ public abstract class ReportTests
     private static async Task<string> Ask(TestTeam team, string kind, string body) =>
         (await team.Writes($"kind: {kind}", body)).Id;
 
-    private static Task<TeamOutcome> Mark(TestTeam team, Guid member, Attempt attempt, params int[] found) =>
+    private static Task<Result<Done>> Mark(TestTeam team, Guid member, Attempt attempt, params int[] found) =>
         team.Grades(member, attempt.Candidate, new RubricGrade(1, [.. found]));
 
     private static async Task<CandidateReport> Report(TestTeam team, Guid member, Attempt attempt) =>

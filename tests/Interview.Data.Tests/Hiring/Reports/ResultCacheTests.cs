@@ -10,6 +10,7 @@ using Interview.Data.Sessions;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Hiring.PassingScores;
 using Interview.Data.Tests.Hiring.Sets.Updating;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Questions.Kinds.Open;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
@@ -115,7 +116,7 @@ public abstract class ResultCacheTests(Database database)
             await other.AddAttempt(["0"]);
             var outcome = await round.Service<CandidateProfiles>()
                 .Rename(team.Owner, team.Id, other.Attempts[0].Candidate, "Corrected Name", Cancel);
-            Assert.Equal(TeamOutcome.Succeeded, outcome);
+            outcome.Succeeded();
         }
 
         async Task DeleteOnly(Guid candidate)
@@ -188,9 +189,9 @@ public abstract class ResultCacheTests(Database database)
         foreach (var item in before.Statistics.Items)
         {
             var exclusion = new CorrectionRequest(item.ContentHash, item.ContentHash) { LeavesOut = true };
-            Assert.Equal(TeamOutcome.Succeeded, await round.Applies(exclusion));
+            (await round.Applies(exclusion)).Succeeded();
             await AssertRescored(round.Team, round.Id, before);
-            Assert.Equal(TeamOutcome.Succeeded, await round.Undoes(item.Question, 1));
+            (await round.Undoes(item.Question, 1)).Succeeded();
             Assert.Equal(Describe(before), Describe(await AssertRescored(round.Team, round.Id, before)));
         }
     }

@@ -5,6 +5,7 @@ using Interview.Data.Hiring.Sets;
 using Interview.Data.Hiring.TeamQuestions;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Hiring.Sets.Updating;
+using Interview.Data.Tests.Shortcuts;
 
 namespace Interview.Data.Tests.Hiring.Sets;
 
@@ -18,11 +19,11 @@ public abstract class CuratingTests(Database database)
         var test = await OpenTest.Create(database);
         var (user, team, lifecycle) = (test.Team.Curator, test.Team.Id, test.Get<SetLifecycle>());
 
-        var copy = (await lifecycle.Duplicate(user, team, test.Set, Cancel)).Value;
+        var copy = (await lifecycle.Duplicate(user, team, test.Set, Cancel)).Succeeded();
 
         Assert.Equal([test.First.Question, test.Second.Question], await Draw(test with { Set = copy }));
-        Assert.Equal(TeamOutcome.SetInUse, await lifecycle.Delete(user, team, test.Set, Cancel));
-        Assert.Equal(TeamOutcome.Succeeded, await lifecycle.Delete(user, team, copy, Cancel));
+        Assert.IsType<TeamRefusal.SetInUse>((await lifecycle.Delete(user, team, test.Set, Cancel)).Refusal);
+        (await lifecycle.Delete(user, team, copy, Cancel)).Succeeded();
         Assert.Equal([test.First.Question, test.Second.Question], await Draw(test));
     }
 
@@ -38,12 +39,12 @@ public abstract class CuratingTests(Database database)
         var restored = await histories.Restore(user, team, third.Id, third.Source, second.ContentHash, Cancel);
 
         var teamQuestion = await test.FindItem();
-        Assert.Equal((TeamOutcome.EditConflict, TeamOutcome.Succeeded), (stale, restored));
+        Assert.IsType<TeamRefusal.EditConflict>(stale.Refusal);
+        restored.Succeeded();
         Assert.Equal((second.Source, TeamQuestionState.Draft), (teamQuestion.LatestSource, teamQuestion.State));
         Assert.Equal(third.Source, (await histories.ListTexts(user, team, third.Id, Cancel))![third.ContentHash]);
-        Assert.Equal(
-            TeamOutcome.NotFound,
-            await histories.Restore(user, team, test.Second.Question, "", second.ContentHash, Cancel));
+        Assert.IsType<Refusal.NotFound>(
+            (await histories.Restore(user, team, test.Second.Question, "", second.ContentHash, Cancel)).Refusal);
     }
 
     [Theory]
@@ -69,7 +70,7 @@ public abstract class CuratingTests(Database database)
             var (user, team) = (test.Team.Curator, test.Team.Id);
             var id = await test.Get<LiveInterviews>().Start(user, team, test.Set, new([user]) { Name = name }, Cancel);
             await test.Get<Scorecards>()
-                .Submit(user, team, id.Value, new([new([0]), new([0])], recommendation, ""), Cancel);
+                .Submit(user, team, id.Succeeded(), new([new([0]), new([0])], recommendation, ""), Cancel);
         }
     }
 
@@ -79,11 +80,12 @@ public abstract class CuratingTests(Database database)
         var test = await OpenTest.Create(database);
         var question = await test.Edit(OpenTest.Fixed);
 
-        var outcomes = await Task.WhenAll(Save("Paxos"), Save("Zab"));
+        var results = await Task.WhenAll(Save("Paxos"), Save("Zab"));
 
-        Assert.Equivalent(new[] { TeamOutcome.Succeeded, TeamOutcome.EditConflict }, outcomes);
+        Assert.Single(results, result => result is Done);
+        Assert.Single(results, result => result is TeamRefusal.EditConflict);
 
-        Task<TeamOutcome> Save(string option)
+        Task<Result<Done>> Save(string option)
         {
             var text = question.Source.Replace("Raft", option, StringComparison.Ordinal);
             var edited = database.Own.Parse(question.Id, text).Question!;

@@ -34,7 +34,7 @@ public abstract class QuestionSetTests(Database database)
     {
         var team = await TestTeam.Create(database);
         var (first, second) = (Ask("a"), Ask("b"));
-        var set = (await Sets.Create(team.Curator, team.Id, "Senior", Learner.Cancel)).Value;
+        var set = (await Sets.Create(team.Curator, team.Id, "Senior", Learner.Cancel)).Succeeded();
         await Save(team, set, new FixedPart(first));
         Assert.Equal(1, (await Sets.Publish(team.Curator, team.Id, set, Learner.Cancel))!.Version);
         var before = (await Sets.GetVersion(team.Viewer, team.Id, set, 1, Learner.Cancel))!;
@@ -57,7 +57,7 @@ public abstract class QuestionSetTests(Database database)
     public async Task A_set_with_faults_is_not_published()
     {
         var team = await TestTeam.Create(database);
-        var set = (await Sets.Create(team.Curator, team.Id, "Senior", Learner.Cancel)).Value;
+        var set = (await Sets.Create(team.Curator, team.Id, "Senior", Learner.Cancel)).Succeeded();
 
         Assert.Null((await Sets.Publish(team.Curator, team.Id, set, Learner.Cancel))!.Version);
         await Save(team, set, new FixedPart("nobody/knows"));
@@ -71,7 +71,7 @@ public abstract class QuestionSetTests(Database database)
     public async Task A_set_says_how_many_answers_stand_on_this_site()
     {
         var team = await TestTeam.Create(database);
-        var set = (await Sets.Create(team.Curator, team.Id, "Senior", Learner.Cancel)).Value;
+        var set = (await Sets.Create(team.Curator, team.Id, "Senior", Learner.Cancel)).Succeeded();
         await Save(team, set, new FixedPart(Ask("a")), new FixedPart(Ask("b")));
 
         var check = (await Sets.Check(team.Viewer, team.Id, set, Learner.Cancel))!;
@@ -87,12 +87,10 @@ public abstract class QuestionSetTests(Database database)
         var imports = database.Services.GetRequiredService<TeamQuestionImports>();
         var questions = database.Own.NewIds().Take(2)
             .Select((id, index) => database.Own.Parse(id, $"{id}: Question {index}").Question!).ToList();
-        Assert.Equal(
-            TeamOutcome.Succeeded,
-            await database.TeamQuestions.Save(other.Curator, other.Id, questions[1], Learner.Cancel));
+        (await database.TeamQuestions.Save(other.Curator, other.Id, questions[1], Learner.Cancel)).Succeeded();
         var imported = new ImportedSet(new SetDraft("Senior", SetDefinition.Empty));
 
-        Assert.Equal(TeamOutcome.NotFound, (await Save(imported, questions)).Outcome);
+        Assert.IsType<Refusal.NotFound>((await Save(imported, questions)).Refusal);
         Assert.Empty((await database.TeamQuestions.ListForTeam(team.Viewer, team.Id, Learner.Cancel))!);
         Assert.Empty((await Sets.ListForTeam(team.Viewer, team.Id, Learner.Cancel))!);
 
@@ -102,7 +100,7 @@ public abstract class QuestionSetTests(Database database)
         var renamed = new ImportedSet(new SetDraft("Staff", SetDefinition.Empty)) { Replaces = stored![0] };
         await Save(renamed, [questions[0]]);
 
-        Assert.Equal(TeamOutcome.EditConflict, (await Save(renamed, [])).Outcome);
+        Assert.IsType<TeamRefusal.EditConflict>((await Save(renamed, [])).Refusal);
         Assert.Equal("Staff", Assert.Single((await Sets.ListForTeam(team.Viewer, team.Id, Learner.Cancel))!).Title);
         var teamQuestion = Assert.Single(
             (await database.TeamQuestions.ListForTeam(team.Viewer, team.Id, Learner.Cancel))!);
@@ -111,7 +109,7 @@ public abstract class QuestionSetTests(Database database)
         Assert.Equal(
             ["1", "1"], log.Where(entry => entry.Action == TeamAction.ImportedSet).Select(entry => entry.Detail));
 
-        Task<TeamResult<TeamQuestionImport>> Save(ImportedSet set, List<Question> added) => imports.Save(
+        Task<Result<TeamQuestionImport>> Save(ImportedSet set, List<Question> added) => imports.Save(
             team.Curator,
             team.Id,
             "set.zip",
@@ -123,7 +121,7 @@ public abstract class QuestionSetTests(Database database)
     /// <summary>A question of the bank that no other test edits.</summary>
     private string Ask(string name) => database.Bank.Put(SelfGraded.Ask($"{Guid.NewGuid():n}/{name}")).Id;
 
-    private Task<TeamOutcome> Save(TestTeam team, Guid set, params SetPart[] parts) => Sets.Save(
+    private Task<Result<Done>> Save(TestTeam team, Guid set, params SetPart[] parts) => Sets.Save(
         team.Curator,
         team.Id,
         set,

@@ -17,15 +17,12 @@ public abstract class SetReviewTests(Database database)
         var review = (await Review(team, team.Reviewer, set))!;
 
         Assert.Equal((true, false), (own.IsInReview, own.CanApprove));
-        Assert.Equal(
-            TeamOutcome.SelfApproval, await Take(team, team.Curator, set, own.ContentHash, ReviewStep.Published));
+        Assert.IsType<TeamRefusal.SelfApproval>(
+            (await Take(team, team.Curator, set, own.ContentHash, ReviewStep.Published)).Refusal);
         Assert.True(review.CanApprove);
-        Assert.Equal(
-            TeamOutcome.Succeeded,
-            await Take(team, team.Reviewer, set, review.ContentHash, ReviewStep.Published));
-        Assert.Equal(
-            TeamOutcome.StepNotAllowed,
-            await Take(team, team.Owner, set, review.ContentHash, ReviewStep.Published));
+        (await Take(team, team.Reviewer, set, review.ContentHash, ReviewStep.Published)).Succeeded();
+        Assert.IsType<TeamRefusal.StepNotAllowed>(
+            (await Take(team, team.Owner, set, review.ContentHash, ReviewStep.Published)).Refusal);
 
         var after = (await Review(team, team.Reviewer, set))!;
         Assert.False(after.IsInReview);
@@ -45,9 +42,8 @@ public abstract class SetReviewTests(Database database)
         await database.Sets.Save(team.Curator, team.Id, set, "Senior", changed, Learner.Cancel);
         await database.Sets.Publish(team.Curator, team.Id, set, Learner.Cancel);
 
-        Assert.Equal(
-            TeamOutcome.EditConflict,
-            await Take(team, team.Reviewer, set, before.ContentHash, ReviewStep.Published));
+        Assert.IsType<TeamRefusal.EditConflict>(
+            (await Take(team, team.Reviewer, set, before.ContentHash, ReviewStep.Published)).Refusal);
         Assert.Equal(0, await Versions(team, set));
     }
 
@@ -57,15 +53,11 @@ public abstract class SetReviewTests(Database database)
         var (team, set) = await SetInReview();
         var review = (await Review(team, team.Reviewer, set))!;
 
-        Assert.Equal(
-            TeamOutcome.CommentRequired,
-            await Take(team, team.Reviewer, set, review.ContentHash, ReviewStep.Commented));
-        Assert.Equal(
-            TeamOutcome.Succeeded,
-            await Take(team, team.Reviewer, set, review.ContentHash, ReviewStep.SentBack, "Too long"));
-        Assert.Equal(
-            TeamOutcome.StepNotAllowed,
-            await Take(team, team.Reviewer, set, review.ContentHash, ReviewStep.Published));
+        Assert.IsType<TeamRefusal.CommentRequired>(
+            (await Take(team, team.Reviewer, set, review.ContentHash, ReviewStep.Commented)).Refusal);
+        (await Take(team, team.Reviewer, set, review.ContentHash, ReviewStep.SentBack, "Too long")).Succeeded();
+        Assert.IsType<TeamRefusal.StepNotAllowed>(
+            (await Take(team, team.Reviewer, set, review.ContentHash, ReviewStep.Published)).Refusal);
 
         var after = (await Review(team, team.Curator, set))!;
         Assert.Equal((false, "Too long"), (after.IsInReview, after.Events[^1].Comment));
@@ -75,7 +67,7 @@ public abstract class SetReviewTests(Database database)
     private Task<SetReview?> Review(TestTeam team, Guid member, Guid set) =>
         database.SetReviews.Find(member, team.Id, set, Learner.Cancel);
 
-    private Task<TeamOutcome> Take(
+    private Task<Result<Done>> Take(
         TestTeam team, Guid member, Guid set, string contentHash, ReviewStep step, string comment = "")
     {
         // Events are ordered by timestamp.
@@ -90,9 +82,7 @@ public abstract class SetReviewTests(Database database)
     private async Task<(TestTeam Team, Guid Set)> SetInReview()
     {
         var team = await TestTeam.Create(database);
-        Assert.Equal(
-            TeamOutcome.Succeeded,
-            await database.TeamStore.RequireApproval(team.Owner, team.Id, isWanted: true, Learner.Cancel));
+        (await database.TeamStore.RequireApproval(team.Owner, team.Id, isWanted: true, Learner.Cancel)).Succeeded();
         var question = database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a")).Id;
         var set = await team.Publishes(new FixedPart(question));
         Assert.Equal(0, await Versions(team, set));

@@ -2,6 +2,7 @@ using Interview.Data.Hiring;
 using Interview.Data.Hiring.TeamQuestions;
 using Interview.Data.Sessions;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Questions;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -15,7 +16,7 @@ public abstract class TeamQuestionTests(Database database)
     public async Task A_new_team_can_use_a_question_as_soon_as_it_is_saved()
     {
         var owner = await TestTeam.Account(database);
-        var team = (await database.TeamStore.Create(owner, "Payments", Learner.Cancel)).Value;
+        var team = (await database.TeamStore.Create(owner, "Payments", Learner.Cancel)).Succeeded();
         var id = database.Own.NewIds().First();
 
         await QuestionStore.Save(owner, team, database.Own.Parse(id, $"{id}: Why?").Question!, Learner.Cancel);
@@ -43,15 +44,15 @@ public abstract class TeamQuestionTests(Database database)
         var first = await Written(team);
         await Take(team, team.Curator, await Written(team), ReviewStep.SentToReview);
         await Written(team);
-        Assert.Equal(
-            TeamOutcome.ApprovalRequired,
-            (await QuestionStore.PublishWaiting(team.Curator, team.Id, Learner.Cancel)).Outcome);
+        Assert.IsType<TeamRefusal.ApprovalRequired>(
+            (await QuestionStore.PublishWaiting(team.Curator, team.Id, Learner.Cancel)).Refusal);
 
         await database.TeamStore.RequireApproval(team.Owner, team.Id, isWanted: false, Learner.Cancel);
 
-        Assert.Equal(TeamOutcome.StepNotAllowed, await Take(team, team.Reviewer, first, ReviewStep.Published));
-        Assert.Equal(TeamOutcome.Succeeded, await Take(team, team.Curator, first, ReviewStep.Published));
-        Assert.Equal(2, (await QuestionStore.PublishWaiting(team.Curator, team.Id, Learner.Cancel)).Value);
+        Assert.IsType<TeamRefusal.StepNotAllowed>(
+            (await Take(team, team.Reviewer, first, ReviewStep.Published)).Refusal);
+        (await Take(team, team.Curator, first, ReviewStep.Published)).Succeeded();
+        Assert.Equal(2, (await QuestionStore.PublishWaiting(team.Curator, team.Id, Learner.Cancel)).Succeeded());
         var teamQuestions = (await QuestionStore.ListForTeam(team.Owner, team.Id, Learner.Cancel))!;
         Assert.All(teamQuestions, teamQuestion => Assert.Equal(TeamQuestionState.Published, teamQuestion.State));
     }
@@ -62,10 +63,11 @@ public abstract class TeamQuestionTests(Database database)
         var team = await TestTeam.Create(database);
         var question = await Written(team);
 
-        Assert.Equal(TeamOutcome.Succeeded, await Take(team, team.Curator, question, ReviewStep.SentToReview));
-        Assert.Equal(TeamOutcome.SelfApproval, await Take(team, team.Curator, question, ReviewStep.Published));
-        Assert.Equal(TeamOutcome.NotFound, await Take(team, team.Viewer, question, ReviewStep.Published));
-        Assert.Equal(TeamOutcome.Succeeded, await Take(team, team.Reviewer, question, ReviewStep.Published));
+        (await Take(team, team.Curator, question, ReviewStep.SentToReview)).Succeeded();
+        Assert.IsType<TeamRefusal.SelfApproval>(
+            (await Take(team, team.Curator, question, ReviewStep.Published)).Refusal);
+        Assert.IsType<Refusal.NotFound>((await Take(team, team.Viewer, question, ReviewStep.Published)).Refusal);
+        (await Take(team, team.Reviewer, question, ReviewStep.Published)).Succeeded();
 
         var teamQuestion = (await QuestionStore.Find(team.Viewer, team.Id, question.Id, Learner.Cancel))!;
         Assert.Equal(TeamQuestionState.Published, teamQuestion.State);
@@ -83,11 +85,10 @@ public abstract class TeamQuestionTests(Database database)
         await Take(team, team.Reviewer, question, ReviewStep.Published);
 
         var changed = database.Own.Parse(question.Id, $"{question.Id}: Another text").Question!;
-        Assert.Equal(TeamOutcome.Succeeded, await QuestionStore.Save(team.Owner, team.Id, changed, Learner.Cancel));
+        (await QuestionStore.Save(team.Owner, team.Id, changed, Learner.Cancel)).Succeeded();
 
-        Assert.Equal(
-            TeamOutcome.EditConflict,
-            await Take(team, team.Reviewer, question, ReviewStep.Commented, "I read the old text."));
+        Assert.IsType<TeamRefusal.EditConflict>(
+            (await Take(team, team.Reviewer, question, ReviewStep.Commented, "I read the old text.")).Refusal);
         var teamQuestion = Assert.Single((await QuestionStore.ListForTeam(team.Viewer, team.Id, Learner.Cancel))!);
         Assert.Equal((changed, TeamQuestionState.Draft), (teamQuestion.Question, teamQuestion.State));
         var texts = await database.Services.GetRequiredService<TeamQuestionHistories>()
@@ -101,15 +102,13 @@ public abstract class TeamQuestionTests(Database database)
         var team = await TestTeam.Create(database);
         var question = await Written(team);
 
-        Assert.Equal(
-            TeamOutcome.CommentRequired, await Take(team, team.Reviewer, question, ReviewStep.Commented));
-        Assert.Equal(
-            TeamOutcome.Succeeded,
-            await Take(team, team.Reviewer, question, ReviewStep.Commented, "Can a refund be partial?"));
-        Assert.Equal(TeamOutcome.StepNotAllowed, await Take(team, team.Reviewer, question, ReviewStep.SentBack));
+        Assert.IsType<TeamRefusal.CommentRequired>(
+            (await Take(team, team.Reviewer, question, ReviewStep.Commented)).Refusal);
+        (await Take(team, team.Reviewer, question, ReviewStep.Commented, "Can a refund be partial?")).Succeeded();
+        Assert.IsType<TeamRefusal.StepNotAllowed>(
+            (await Take(team, team.Reviewer, question, ReviewStep.SentBack)).Refusal);
         await Take(team, team.Curator, question, ReviewStep.SentToReview);
-        Assert.Equal(
-            TeamOutcome.Succeeded, await Take(team, team.Reviewer, question, ReviewStep.SentBack, "Not yet."));
+        (await Take(team, team.Reviewer, question, ReviewStep.SentBack, "Not yet.")).Succeeded();
 
         Assert.Equal(TeamQuestionState.Draft, (await QuestionStore.Find(
             team.Owner, team.Id, question.Id, Learner.Cancel))!.State);
@@ -124,7 +123,8 @@ public abstract class TeamQuestionTests(Database database)
         Assert.Empty(await database.Own.ListForUser(team.Curator, Learner.Cancel));
         Assert.Null(await database.Own.Find(team.Curator, question.Id, Learner.Cancel));
         Assert.Null(await QuestionStore.Find(other.Owner, other.Id, question.Id, Learner.Cancel));
-        Assert.Equal(TeamOutcome.NotFound, await QuestionStore.Save(other.Owner, other.Id, question, Learner.Cancel));
+        Assert.IsType<Refusal.NotFound>(
+            (await QuestionStore.Save(other.Owner, other.Id, question, Learner.Cancel)).Refusal);
     }
 
     [Fact]
@@ -148,11 +148,11 @@ public abstract class TeamQuestionTests(Database database)
     {
         var id = database.Own.NewIds().First();
         var question = database.Own.Parse(id, $"{id}: What does a refund do?").Question!;
-        Assert.Equal(TeamOutcome.Succeeded, await QuestionStore.Save(team.Curator, team.Id, question, Learner.Cancel));
+        (await QuestionStore.Save(team.Curator, team.Id, question, Learner.Cancel)).Succeeded();
         return question;
     }
 
-    private Task<TeamOutcome> Take(
+    private Task<Result<Done>> Take(
         TestTeam team, Guid member, Question question, ReviewStep step, string comment = "") =>
         QuestionStore.ApplyStep(member, team.Id, question.Id, question.ContentHash, step, comment, Learner.Cancel);
 }

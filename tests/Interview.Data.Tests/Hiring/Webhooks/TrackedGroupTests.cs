@@ -1,9 +1,9 @@
-using Interview.Data.Hiring;
 using Interview.Data.Hiring.Integrations;
 using Interview.Data.Hiring.PassingScores;
 using Interview.Data.Hiring.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Hiring.PassingScores;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Upgrades;
 using Microsoft.EntityFrameworkCore;
 
@@ -97,9 +97,8 @@ public abstract class TrackedGroupTests(Database database) : IAsyncLifetime
 
     private async Task<List<string>> SetPassingScore(double? points)
     {
-        Assert.Equal(
-            TeamOutcome.Succeeded,
-            await _round.Service<TypedPassingScores>().Save(Team.Curator, Team.Id, _round.Id, points, _round.Later));
+        (await _round.Service<TypedPassingScores>().Save(
+            Team.Curator, Team.Id, _round.Id, points, _round.Later)).Succeeded();
         return await TakeEvents();
     }
 

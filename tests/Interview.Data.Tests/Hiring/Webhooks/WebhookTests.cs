@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Interview.Data.Crash;
-using Interview.Data.Hiring;
 using Interview.Data.Hiring.Reports;
 using Interview.Data.Hiring.Sets;
 using Interview.Data.Hiring.Webhooks;
@@ -52,8 +51,8 @@ public abstract class WebhookTests(Database database)
         await database.TimedEvents.PublishDue(Learner.Cancel);
         Assert.Equal(["assessment.closed", "candidate.finished"], await Events());
 
-        Assert.Equal(TeamOutcome.Succeeded, await database.Assessments.UpdateTerms(
-            team.Curator, team.Id, assessment, TestTeam.Terms(database), Learner.Cancel));
+        (await database.Assessments.UpdateTerms(
+            team.Curator, team.Id, assessment, TestTeam.Terms(database), Learner.Cancel)).Succeeded();
         database.Clock.Advance(TimeSpan.FromDays(7));
         await database.TimedEvents.PublishDue(Learner.Cancel);
         Assert.Equal(["assessment.closed", "assessment.closed", "candidate.finished"], await Events());
@@ -84,7 +83,7 @@ public abstract class WebhookTests(Database database)
         Assert.Equal(waits[..^1].Order(), waits[..^1]);
         Assert.Equal((TimeSpan.FromSeconds(5), TimeSpan.Zero), (waits[0], waits[^1]));
 
-        Assert.Equal(TeamOutcome.Succeeded, await database.Webhooks.SendAgain(team.Owner, team.Id, id, Learner.Cancel));
+        (await database.Webhooks.SendAgain(team.Owner, team.Id, id, Learner.Cancel)).Succeeded();
         Assert.Contains(await database.Deliveries.Take(100, Learner.Cancel), delivery => delivery.Id == id);
         await database.Deliveries.RecordOutcome(
             id, new DeliveryOutcome(HasArrived: true, "Answered 204"), Learner.Cancel);
@@ -132,8 +131,7 @@ public abstract class WebhookTests(Database database)
     private async Task<(TestTeam Team, Guid Assessment)> Assessment()
     {
         var team = await TestTeam.Create(database);
-        Assert.Equal(
-            TeamOutcome.Succeeded, (await database.Webhooks.Add(team.Owner, team.Id, Address, Learner.Cancel)).Outcome);
+        (await database.Webhooks.Add(team.Owner, team.Id, Address, Learner.Cancel)).Succeeded();
         var question = database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a")).Id;
         return (team, await team.Assesses(await team.Publishes(new FixedPart(question))));
     }

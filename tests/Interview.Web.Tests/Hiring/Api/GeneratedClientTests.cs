@@ -3,6 +3,7 @@ using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Text.Json.Nodes;
 using Interview.Data.Hiring.Api;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Web.Tests.Hiring.Reports;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -160,7 +161,7 @@ public sealed class GeneratedClientTests(GeneratedClientTests.ListeningApp app)
         var team = await HiringTeam.Create(app);
         await team.AddAttempt(await team.Assesses("replication/overlap"), "Ann", "0");
         return (await app.Services.GetRequiredService<ApiKeys>().Create(
-            team.Owner, team.Id, "Client", ApiScopes.ManageCandidates | ApiScopes.ReadResults, Cancel)).Value!;
+            team.Owner, team.Id, "Client", ApiScopes.ManageCandidates | ApiScopes.ReadResults, Cancel)).Succeeded();
     }
 
     /// <summary>The app on a loopback port, so that Node.js can reach it.</summary>

@@ -161,7 +161,7 @@ public sealed partial class TrackerTests(TrackerApp app) : IClassFixture<Tracker
             .Start(team.Owner, team.Id, Guid.Parse($"{set}"), request, Cancel);
 
         await app.Services.GetRequiredService<InterviewDecisions>()
-            .Decide(team.Owner, team.Id, [interview.Value], Decision.Decline, "Vague", Cancel);
+            .Decide(team.Owner, team.Id, [interview.Succeeded()], Decision.Decline, "Vague", Cancel);
 
         Assert.StartsWith("Decline, Interview: ", await ReadDecision(), StringComparison.Ordinal);
         var download = await team.Browser.GetStringAsync(new Uri($"{assessment}/export.csv", UriKind.Relative), Cancel);
@@ -404,12 +404,13 @@ public sealed partial class TrackerTests(TrackerApp app) : IClassFixture<Tracker
     }
 
     private async Task Marks(HiringTeam team, string assessment) =>
-        Assert.Equal(TeamOutcome.Succeeded, await app.Services.GetRequiredService<BlindGrading>().GradeNext(
-            (await team.Joins(TeamRole.Reviewer)).User, team.Id, Guid.Parse(Last(assessment)), new(1, []), Cancel));
+        (await app.Services.GetRequiredService<BlindGrading>().GradeNext(
+            (await team.Joins(
+                TeamRole.Reviewer)).User, team.Id, Guid.Parse(Last(assessment)), new(1, []), Cancel)).Succeeded();
 
     private async Task Decides(HiringTeam team, string candidate) =>
-        Assert.Equal(TeamOutcome.Succeeded, await app.Services.GetRequiredService<CandidateDecisions>().Decide(
-        team.Owner, team.Id, Guid.Parse(candidate), Decision.Advance, "Strong", Cancel));
+        (await app.Services.GetRequiredService<CandidateDecisions>().Decide(
+        team.Owner, team.Id, Guid.Parse(candidate), Decision.Advance, "Strong", Cancel)).Succeeded();
 
     /// <summary>An applicant tracking system that calls the app.</summary>
     private sealed record Tracker(App App, string Name, string Key)

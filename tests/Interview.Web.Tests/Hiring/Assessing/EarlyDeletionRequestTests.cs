@@ -1,5 +1,5 @@
-using Interview.Data.Hiring;
 using Interview.Data.Hiring.Assessing;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Web.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -26,9 +26,7 @@ public sealed class EarlyDeletionRequestTests(SmallApp app)
         Assert.Contains("This link stops working when", page.Body!.TextContent, StringComparison.Ordinal);
         var requests = await app.Services.GetRequiredService<DeletionRequests>().ListOpen(team.Owner, team.Id, Cancel);
         Assert.Equal(invited.Candidate, Assert.Single(requests!).Candidate);
-        Assert.Equal(
-            TeamOutcome.Succeeded,
-            await app.Services.GetRequiredService<CandidateData>()
-                .Delete(team.Owner, team.Id, invited.Candidate, Cancel));
+        (await app.Services.GetRequiredService<CandidateData>()
+            .Delete(team.Owner, team.Id, invited.Candidate, Cancel)).Succeeded();
     }
 }

@@ -1,5 +1,4 @@
 using Interview.Data.Accounts;
-using Interview.Data.Hiring;
 using Interview.Data.Hiring.Api;
 using Interview.Data.Hiring.Assessing;
 using Interview.Data.Hiring.Leaks;
@@ -67,22 +66,22 @@ internal sealed class HiringTeam
         IServiceProvider services, AssessmentTerms terms, params string[] questions)
     {
         var owner = await Register(services);
-        var id = (await services.GetRequiredService<TeamStore>().Create(owner, Name, Cancel)).Value;
+        var id = (await services.GetRequiredService<TeamStore>().Create(owner, Name, Cancel)).Succeeded();
         var sets = services.GetRequiredService<QuestionSets>();
-        var set = (await sets.Create(owner, id, "Senior", Cancel)).Value;
+        var set = (await sets.Create(owner, id, "Senior", Cancel)).Succeeded();
         SetPart[] parts = [.. questions.Select(question => new FixedPart(question))];
         var draft = new SetDefinition([new SetSection("Core", 1, 60, IsShuffled: false, [.. parts])], []);
         await sets.Save(owner, id, set, "Senior", draft, Cancel);
         Assert.Empty((await sets.Publish(owner, id, set, Cancel))!.Faults);
         var assessment = await services.GetRequiredService<Assessments>().Create(owner, id, set, 1, terms, Cancel);
-        return new HiringTeam(services, owner, id, set, assessment.Value);
+        return new HiringTeam(services, owner, id, set, assessment.Succeeded());
     }
 
     /// <summary>Invites a candidate.</summary>
     public async Task<CandidateLink> Invite()
     {
         var links = (await _services.GetRequiredService<IdempotentInvitations>().InviteAll(
-            _owner, _id, Assessment, [new NewCandidate("Some Name", "name@example.org")], Cancel)).Value;
+            _owner, _id, Assessment, [new NewCandidate("Some Name", "name@example.org")], Cancel)).Succeeded();
         return links!.Single();
     }
 
@@ -90,7 +89,7 @@ internal sealed class HiringTeam
     public Task Withdraw(Guid candidate) =>
         _services.GetRequiredService<Candidates>().Withdraw(_owner, _id, candidate, Cancel);
 
-    public Task<TeamOutcome> Change(AssessmentTerms terms) =>
+    public Task<Result<List<SavedInvitationChange>>> Change(AssessmentTerms terms) =>
         _services.GetRequiredService<Assessments>().UpdateTerms(_owner, _id, Assessment, terms, Cancel);
 
     public async Task<IReadOnlyList<Candidate>> ListCandidates() =>
@@ -99,7 +98,7 @@ internal sealed class HiringTeam
     /// <summary>Creates a public link with a candidate limit, and returns its key.</summary>
     public async Task<string> OpenToAll(
         int most) => (await _services.GetRequiredService<Assessments>().CreatePublicLink(
-        _owner, _id, Assessment, most, Cancel)).Value!;
+        _owner, _id, Assessment, most, Cancel)).Succeeded();
 
     /// <summary>Returns the report for a candidate who has finished.</summary>
     public async Task<CandidateReport> Report(Guid candidate) =>

@@ -1,7 +1,7 @@
 using System.Net;
-using Interview.Data.Hiring;
 using Interview.Data.Hiring.Assessing;
 using Interview.Data.Hiring.Reports;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 
@@ -43,10 +43,44 @@ public sealed class InvitationPageTests(SmallApp app)
         await Enroll(_browser, link, "first@example.org");
         await team.Withdraw(Assert.Single(await team.ListCandidates()).Id);
 
-        var page = await Enroll(_browser, link, "First@Example.org");
+        using var refused = await _browser.Submit(link, Form, ("name", "Some Name"), ("email", "First@Example.org"));
 
         Assert.Equal(InvitationStatus.Withdrawn, Assert.Single(await team.ListCandidates()).Status);
-        Assert.Contains("You can't sign up", await Read(_browser, page), StringComparison.Ordinal);
+        Assert.Contains("You can't sign up", await refused.Text(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_refused_sign_up_keeps_what_was_typed()
+    {
+        var team = await CreateTeam();
+        var link = $"/assess/{await team.OpenToAll(most: 5)}";
+
+        using var refused = await _browser.Submit(link, Form, ("name", "Some Name"), ("email", "first"));
+
+        var page = await refused.Page();
+        Assert.Contains("like name@example.org", page.QuerySelector(Form)!.TextContent, StringComparison.Ordinal);
+        Assert.Equal("Some Name", page.QuerySelector("[name=name]")!.GetAttribute("value"));
+        Assert.Equal("first", page.QuerySelector("[name=email]")!.GetAttribute("value"));
+    }
+
+    [Fact]
+    public async Task A_sign_up_that_arrives_after_the_test_has_closed_leads_back_to_its_page()
+    {
+        var team = await CreateTeam();
+        var link = $"/assess/{await team.OpenToAll(most: 5)}";
+        var form = (await _browser.Page(link)).QuerySelector(Form)!;
+        var fields = form.QuerySelectorAll("[type=hidden]")
+            .ToDictionary(field => field.GetAttribute("name")!, field => field.GetAttribute("value"));
+        fields["name"] = "Some Name";
+        fields["email"] = "first@example.org";
+        var terms = HiringTeam.Terms;
+        (await team.Change(terms with { ClosesAt = terms.OpensAt.AddSeconds(1) })).Succeeded();
+
+        using var content = new FormUrlEncodedContent(fields!);
+        using var late = await _browser.PostAsync(link, content, TestContext.Current.CancellationToken);
+
+        Assert.Equal(link, late.Target());
+        Assert.Empty(await team.ListCandidates());
     }
 
     [Fact]
@@ -75,8 +109,7 @@ public sealed class InvitationPageTests(SmallApp app)
         await team.Invite();
         var opening = new DateTimeOffset(TestClock.Start.Date, TimeSpan.Zero).AddDays(7);
 
-        Assert.Equal(
-            TeamOutcome.Succeeded, await team.Change(terms with { OpensAt = opening, ClosesAt = opening.AddDays(7) }));
+        (await team.Change(terms with { OpensAt = opening, ClosesAt = opening.AddDays(7) })).Succeeded();
 
         Assert.Equal(opening.AddDays(2), Assert.Single(await team.ListCandidates()).Deadline);
     }
@@ -91,7 +124,7 @@ public sealed class InvitationPageTests(SmallApp app)
 
         using var refused = await owner.Submit(GetListUrl(team), "#withdraw", ("candidate", $"{invited.Candidate}"));
 
-        Assert.Contains("has already started", await Read(owner, refused.Target()!), StringComparison.Ordinal);
+        Assert.Contains("has already started", await refused.Text(), StringComparison.Ordinal);
     }
 
     [Fact]

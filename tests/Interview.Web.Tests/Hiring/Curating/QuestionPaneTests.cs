@@ -3,6 +3,7 @@ using Interview.Data.Hiring;
 using Interview.Data.Hiring.Members;
 using Interview.Data.Hiring.Sets;
 using Interview.Data.Hiring.TeamQuestions;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Questions.Kinds.Numeric;
 using Interview.Web.Hiring.TeamQuestions;
 using Interview.Web.Tests.Hosting;
@@ -293,6 +294,6 @@ public sealed class QuestionPaneTests(SmallApp app)
     {
         var question = (await set.LoadOnlyItem()).Question;
         var batches = app.Services.GetRequiredService<TeamQuestionBatches>();
-        Assert.Equal(TeamOutcome.Succeeded, await batches.Retire(set.Member.Id, set.Team, [question], Cancel));
+        (await batches.Retire(set.Member.Id, set.Team, [question], Cancel)).Succeeded();
     }
 }

@@ -1,6 +1,7 @@
 using Bunit;
 using Interview.Data.Hiring.Sets;
 using Interview.Data.Hiring.TeamQuestions;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Web.Hiring.Sets.Workspace;
 using Interview.Web.Shared.Scheduling;
 using Interview.Web.Tests.Hosting;
@@ -51,7 +52,7 @@ internal sealed class Workspace : LivePage<SetWorkspace>
         var draft = new SetDefinition([new SetSection("Core", 1, 30, IsShuffled: false, [.. parts])], []);
         var set = await app.Services.GetRequiredService<SetImports>()
             .Save(member.Id, team, new SetDraft("Senior", draft), Cancel);
-        return new Workspace(app, member, team, set.Value);
+        return new Workspace(app, member, team, set.Succeeded());
     }
 
     public Workspace OpenAgain(Member? member = null) => new(_app, member ?? Member, Team, Set);

@@ -1,5 +1,4 @@
 using AngleSharp.Html.Dom;
-using Interview.Data.Hiring;
 using Interview.Data.Hiring.Sets;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Questions.Tests;
@@ -83,7 +82,7 @@ public sealed class DrillReportTests(TeamApp app)
         var team = Guid.Parse((await member.CreatesTeam()).Split('/')[^1]);
         var sets = app.Services.GetRequiredService<QuestionSets>();
         var cancel = TestContext.Current.CancellationToken;
-        var set = (await sets.Create(member.Id, team, "Senior", cancel)).Value;
+        var set = (await sets.Create(member.Id, team, "Senior", cancel)).Succeeded();
 
         Assert.Equal((1, 1), await Check(new DrawnPart(1, "replication", 1, 5)));
         Assert.Equal((2, 2), await Check(new FixedPart(TeamApp.Varied), new FixedPart(TeamApp.Fix)));
@@ -91,7 +90,7 @@ public sealed class DrillReportTests(TeamApp app)
         async Task<(int Questions, int Public)> Check(params SetPart[] parts)
         {
             var draft = new SetDefinition([new SetSection("Core", 1, 30, IsShuffled: false, [.. parts])], []);
-            Assert.Equal(TeamOutcome.Succeeded, await sets.Save(member.Id, team, set, "Senior", draft, cancel));
+            (await sets.Save(member.Id, team, set, "Senior", draft, cancel)).Succeeded();
             var check = (await sets.Check(member.Id, team, set, cancel))!;
             Assert.Empty(check.Faults);
             return (check.Questions, check.PublicQuestions);

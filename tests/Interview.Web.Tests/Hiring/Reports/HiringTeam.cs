@@ -38,7 +38,7 @@ internal sealed class HiringTeam
     {
         var (browser, owner) = await app.Register();
         var id = await app.Services.GetRequiredService<TeamStore>().Create(owner, "Payments", Cancel);
-        return new HiringTeam(app, browser, owner, id.Value);
+        return new HiringTeam(app, browser, owner, id.Succeeded());
     }
 
     /// <summary>The browser of a new member.</summary>
@@ -53,7 +53,7 @@ internal sealed class HiringTeam
         var questionStore = _app.Services.GetRequiredService<TeamQuestionStore>();
         var id = known ?? texts.NewIds().First();
         var question = texts.Parse(id, TeamQuestionText.WithId(id, TeamQuestionText.WithoutId(file))).Question!;
-        Assert.Equal(TeamOutcome.Succeeded, await questionStore.Save(_owner, Id, question, Cancel));
+        (await questionStore.Save(_owner, Id, question, Cancel)).Succeeded();
         return id;
     }
 
@@ -61,7 +61,7 @@ internal sealed class HiringTeam
     public async Task<Guid> Publishes(params string[] questions)
     {
         var sets = _app.Services.GetRequiredService<QuestionSets>();
-        var set = (await sets.Create(_owner, Id, "Senior", Cancel)).Value;
+        var set = (await sets.Create(_owner, Id, "Senior", Cancel)).Succeeded();
         var section = new SetSection(
             "Core", 1, 60, IsShuffled: false, [.. questions.Select(question => new FixedPart(question))]);
         await sets.Save(_owner, Id, set, "Senior", new SetDefinition([section], []), Cancel);
@@ -84,14 +84,14 @@ internal sealed class HiringTeam
         };
         var assessment = await _app.Services.GetRequiredService<Assessments>()
             .Create(_owner, Id, set, 1, terms, Cancel);
-        return $"/teams/{Id}/assessments/{assessment.Value}";
+        return $"/teams/{Id}/assessments/{assessment.Succeeded()}";
     }
 
     /// <summary>Invites a candidate and returns their link's key.</summary>
     public async Task<string> Invites(string assessment, string name, string email = "")
     {
         var links = (await _app.Services.GetRequiredService<IdempotentInvitations>().InviteAll(
-            _owner, Id, Guid.Parse(assessment.Split('/')[^1]), [new NewCandidate(name, email)], Cancel)).Value;
+            _owner, Id, Guid.Parse(assessment.Split('/')[^1]), [new NewCandidate(name, email)], Cancel)).Succeeded();
         return links!.Single().Key;
     }
 
@@ -111,7 +111,7 @@ internal sealed class HiringTeam
     {
         var seats = _app.Services.GetRequiredService<AssessmentSeats>();
         var sessions = _app.Services.GetRequiredService<QuizSessions>();
-        var candidate = (await seats.Start(key, browser, Cancel))!.Value;
+        var candidate = (await seats.Start(key, browser, Cancel)).Succeeded();
         var (learner, session) = (await seats.Find(browser, candidate, Cancel))!;
         foreach (var (index, answer) in answers.Index())
         {
@@ -128,7 +128,7 @@ internal sealed class HiringTeam
     public async Task<string> Shares(string assessment)
     {
         var key = (await _app.Services.GetRequiredService<ReportLinks>().Share(
-            _owner, Id, Guid.Parse(assessment.Split('/')[^1]), days: 1, Cancel)).Value;
+            _owner, Id, Guid.Parse(assessment.Split('/')[^1]), days: 1, Cancel)).Succeeded();
         return $"/reports/{key}";
     }
 

@@ -3,6 +3,7 @@ using Interview.Data.Hiring;
 using Interview.Data.Hiring.Members;
 using Interview.Data.Hiring.Messages;
 using Interview.Data.Hiring.Reports;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Microsoft.AspNetCore.Components.Endpoints;
@@ -144,6 +145,6 @@ public sealed class RecordPageTests(TeamApp app)
     ];
 
     private async Task Decide(HiringTeam team, string report, Decision decision, string reason) =>
-        Assert.Equal(TeamOutcome.Succeeded, await app.Services.GetRequiredService<CandidateDecisions>().Decide(
-            team.Owner, team.Id, Guid.Parse(report.Split('/')[^2]), decision, reason, Cancel));
+        (await app.Services.GetRequiredService<CandidateDecisions>().Decide(
+            team.Owner, team.Id, Guid.Parse(report.Split('/')[^2]), decision, reason, Cancel)).Succeeded();
 }

@@ -5,6 +5,7 @@ using Interview.Data.Hiring;
 using Interview.Data.Hiring.Interviewing;
 using Interview.Data.Hiring.People.Table;
 using Interview.Data.Hiring.Reports;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Questions.Kinds.Open;
 using Interview.Web.Hiring.People.Table;
 using Interview.Web.Shared.Mud;
@@ -45,7 +46,8 @@ public sealed class StageDecisionPageTests(TeamApp app) : IAsyncLifetime
         _page = $"{test}/candidates/{candidate}/report";
         _set = await _team.Publishes(Choice, TeamApp.Written);
         _interview = (await app.Services.GetRequiredService<LiveInterviews>()
-            .Start(_team.Owner, _team.Id, _set, new([_team.Owner, colleague]) { Candidate = candidate }, Cancel)).Value;
+            .Start(_team.Owner, _team.Id, _set, new([_team.Owner, colleague]) { Candidate = candidate }, Cancel))
+            .Succeeded();
         await Score(_team.Owner, new([new(null), new([0])], Recommendation.StrongNo, "Couldn't explain a stale read."));
         await Score(colleague, new([new([0]), new([0, 2], "Needed a hint.")], Recommendation.Yes, "Curious."));
     }
@@ -209,9 +211,9 @@ public sealed class StageDecisionPageTests(TeamApp app) : IAsyncLifetime
         });
     });
 
-    private async Task Score(Guid member, Scorecard card) => Assert.Equal(
-        TeamOutcome.Succeeded,
-        await app.Services.GetRequiredService<Scorecards>().Submit(member, _team.Id, _interview, card, Cancel));
+    private async Task Score(Guid member, Scorecard card) =>
+        (await app.Services.GetRequiredService<Scorecards>().Submit(
+            member, _team.Id, _interview, card, Cancel)).Succeeded();
 
     private async Task Decide(Guid round, Decision decision) =>
         Assert.Null(await app.Decide(_team.Owner, _team.Id, round, decision, "See the second answer."));

@@ -5,7 +5,7 @@ namespace Interview.Data.Hiring.People.Table;
 /// <summary>One test or interview of a candidate, as one member may see it.</summary>
 /// <param name="Record">The ID of the candidate's record.</param>
 /// <param name="Assessment">The assessment that the record belongs to.</param>
-public abstract record HiringStage(Guid Record, Guid Assessment, StageSource Source)
+public closed record HiringStage(Guid Record, Guid Assessment, StageSource Source)
 {
     /// <summary>The ID that a decision names: the record's for a test, or else the interview's.</summary>
     public abstract Guid Id { get; }

@@ -23,11 +23,11 @@ public sealed class AppliedUpdate
     /// <summary>Whether later candidates are ranked separately.</summary>
     public bool IsSeparate => _tests.Exists(test => test.Successor is not null);
 
-    internal async Task<TeamOutcome> Undo(TeamContext context)
+    internal async Task<Result<Done>> Undo(TeamContext context)
     {
         if (context.TeamId != _teamId)
         {
-            return TeamOutcome.NotFound;
+            return new Refusal.NotFound();
         }
 
         await context.Lock();
@@ -37,7 +37,7 @@ public sealed class AppliedUpdate
             var activity = await TestActivity.LockAndLoad(context.Db, id);
             if (activity != test.Activity || !await context.QueryAssessment(id).AnyAsync())
             {
-                return TeamOutcome.UpdateInUse;
+                return new TeamRefusal.UpdateInUse();
             }
         }
 
@@ -47,7 +47,7 @@ public sealed class AppliedUpdate
             await context.WriteAuditEntry(TeamAction.UndidTestUpdate, test.Before.Id);
         }
 
-        return TeamOutcome.Succeeded;
+        return new Done();
     }
 
     private async Task Restore(TeamContext context, UpdatedTest test)

@@ -13,14 +13,14 @@ public sealed class SetDiscards(
 {
     /// <summary>Discards the pending edits, unless there are newer ones. A retired question stays retired.</summary>
     /// <param name="basis">The <see cref="PendingUpdate.Basis"/> that the member saw.</param>
-    public Task<TeamResult<DiscardedEdits>> Discard(
+    public Task<Result<DiscardedEdits>> Discard(
         Guid user, Guid teamId, Guid set, string basis, CancellationToken cancel = default) =>
-        authorizer.Write<TeamResult<DiscardedEdits>>(user, teamId, TeamRight.Curate, async context =>
+        authorizer.Write<DiscardedEdits>(user, teamId, TeamRight.Curate, async context =>
         {
             var found = await LockAndLoad(context, set, basis);
-            if (found.Value is not { } pending)
+            if (found is not PendingEdits pending)
             {
-                return found.Outcome;
+                return found.Refusal!;
             }
 
             // Questions whose edits weren't listed, such as a new explanation, keep them.
@@ -29,7 +29,7 @@ public sealed class SetDiscards(
         }, cancel);
 
     /// <summary>Moves the pending edits to a new set, which gets its own copies of the edited questions.</summary>
-    public async Task<TeamResult<Guid>> SaveAsNewSet(
+    public async Task<Result<Guid>> SaveAsNewSet(
         Guid user, Guid teamId, Guid set, string basis, CancellationToken cancel = default)
     {
         // Parsing the copies is too slow for the transaction.
@@ -37,21 +37,26 @@ public sealed class SetDiscards(
             user, teamId, TeamRight.Curate, context => loader.Load(context, set, cancel), cancel);
         if (seen is null || seen.Basis != basis)
         {
-            return seen is null ? TeamOutcome.NotFound : TeamOutcome.EditConflict;
+            return seen is null ? new Refusal.NotFound() : new TeamRefusal.EditConflict();
         }
 
         var copies = CopyEditedQuestions(seen);
-        return await authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Curate, async context =>
+        return await authorizer.Write<Guid>(user, teamId, TeamRight.Curate, async context =>
         {
             var found = await LockAndLoad(context, set, basis);
-            var outcome = found.Succeeded ? await questionStore.Save(context, copies.Values) : found.Outcome;
-            if (outcome != TeamOutcome.Succeeded)
+            if (found is not PendingEdits pending)
             {
-                return outcome;
+                return found.Refusal!;
             }
 
-            var row = found.Value!.Set;
-            await Restore(context, found.Value, copies.Keys);
+            var saved = await questionStore.Save(context, copies.Values);
+            if (saved is Refusal refusal)
+            {
+                return refusal;
+            }
+
+            var row = pending.Set;
+            await Restore(context, pending, copies.Keys);
             var draft = copies.Aggregate(
                 row.Draft, (json, copy) => json.Replace(copy.Key, copy.Value.Id, StringComparison.Ordinal));
             var title = QuestionSets.IsValidTitle($"{row.Title} (copy)") ? $"{row.Title} (copy)" : row.Title;
@@ -60,14 +65,14 @@ public sealed class SetDiscards(
     }
 
     /// <summary>Brings discarded edits back, unless the set or one of those questions was edited since.</summary>
-    public Task<TeamOutcome> Undo(
+    public Task<Result<Done>> Undo(
         Guid user, Guid teamId, DiscardedEdits discarded, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
             await context.Lock();
             if (await QuestionSets.QuerySet(context, discarded.Set.Id).SingleOrDefaultAsync() is not { } set)
             {
-                return TeamOutcome.NotFound;
+                return new Refusal.NotFound();
             }
 
             var hashes = discarded.Questions.ConvertAll(question => question.RestoredHash);
@@ -76,7 +81,7 @@ public sealed class SetDiscards(
                     && row.State == TeamQuestionState.Published);
             if (unchanged < hashes.Count || !SetMerge.AreEqual(QuestionSets.ParseDraft(set), discarded.Restored))
             {
-                return TeamOutcome.EditConflict;
+                return new TeamRefusal.EditConflict();
             }
 
             foreach (var (edited, _) in discarded.Questions)
@@ -146,14 +151,14 @@ public sealed class SetDiscards(
         return copies;
     }
 
-    private async Task<TeamResult<PendingEdits>> LockAndLoad(TeamContext context, Guid set, string basis)
+    private async Task<Result<PendingEdits>> LockAndLoad(TeamContext context, Guid set, string basis)
     {
         await context.Lock();
         if (await loader.Load(context, set, CancellationToken.None) is not { } pending)
         {
-            return TeamOutcome.NotFound;
+            return new Refusal.NotFound();
         }
 
-        return pending.Basis == basis ? pending : TeamOutcome.EditConflict;
+        return pending.Basis == basis ? pending : new TeamRefusal.EditConflict();
     }
 }

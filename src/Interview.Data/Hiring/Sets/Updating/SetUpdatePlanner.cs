@@ -38,35 +38,35 @@ public sealed class SetUpdatePlanner(PendingEditLoader loader, GradedAttempts at
     }
 
     /// <summary>Applies a plan in a transaction that has locked the team. A refusal changes nothing.</summary>
-    internal async Task<TeamResult<AppliedUpdate>> Commit(TeamContext context, SetUpdatePlan plan)
+    internal async Task<Result<AppliedUpdate>> Commit(TeamContext context, SetUpdatePlan plan)
     {
         if (plan.HasOutdatedChoice)
         {
-            return TeamOutcome.EditConflict;
+            return new TeamRefusal.EditConflict();
         }
 
         foreach (var test in plan.Tests)
         {
             if (!await LockAndVerify(context, test))
             {
-                return TeamOutcome.EditConflict;
+                return new TeamRefusal.EditConflict();
             }
         }
 
         var pending = await loader.Load(context, plan.Pending.Set.Id, CancellationToken.None);
         if (pending?.Basis != plan.Request.Basis || !pending.Tests.SequenceEqual(plan.Pending.Tests))
         {
-            return TeamOutcome.EditConflict;
+            return new TeamRefusal.EditConflict();
         }
 
         if (!pending.Draft.Faults.IsEmpty)
         {
-            return TeamOutcome.SetHasErrors;
+            return new TeamRefusal.SetHasErrors();
         }
 
         if (pending.Tests.Exists(test => test.Terms.AreValid && !pending.GetTerms(test).AreValid))
         {
-            return TeamOutcome.InvalidTerms;
+            return new TeamRefusal.InvalidTerms();
         }
 
         return await SetUpdateWriter.Write(context, plan with { Pending = pending });

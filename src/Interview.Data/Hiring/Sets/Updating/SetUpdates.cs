@@ -46,16 +46,16 @@ public sealed class SetUpdates(TeamAuthorizer authorizer, PendingEditLoader load
         }, cancel);
 
     /// <summary>Updates the set's open tests, unless the preview is outdated or the team requires approval.</summary>
-    public async Task<TeamResult<AppliedUpdate>> Apply(
+    public async Task<Result<AppliedUpdate>> Apply(
         Guid user, Guid teamId, Guid set, SetUpdateRequest update, CancellationToken cancel = default)
     {
-        TeamResult<AppliedUpdate> result = TeamOutcome.EditConflict;
-        for (var attempt = 0; attempt < MaxAttempts && result.Outcome == TeamOutcome.EditConflict; attempt++)
+        Result<AppliedUpdate> result = new TeamRefusal.EditConflict();
+        for (var attempt = 0; attempt < MaxAttempts && result is TeamRefusal.EditConflict; attempt++)
         {
             var plan = await authorizer.Read(user, teamId, TeamRight.Curate, Plan, cancel);
             if (plan is null || plan.Request != update || plan.HasOutdatedChoice)
             {
-                return plan is null ? TeamOutcome.NotFound : TeamOutcome.EditConflict;
+                return plan is null ? new Refusal.NotFound() : new TeamRefusal.EditConflict();
             }
 
             result = await authorizer.Write(user, teamId, TeamRight.Curate, context => Commit(context, plan), cancel);
@@ -67,7 +67,7 @@ public sealed class SetUpdates(TeamAuthorizer authorizer, PendingEditLoader load
     }
 
     /// <summary>Asks for a second member's approval, which applies the update.</summary>
-    public Task<TeamOutcome> RequestApproval(
+    public Task<Result<Done>> RequestApproval(
         Guid user, Guid teamId, Guid set, SetUpdateRequest update, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Curate, async context =>
         {
@@ -75,12 +75,12 @@ public sealed class SetUpdates(TeamAuthorizer authorizer, PendingEditLoader load
             var pending = await loader.Load(context, set, CancellationToken.None);
             if (pending is null || pending.Basis != update.Basis)
             {
-                return pending is null ? TeamOutcome.NotFound : TeamOutcome.EditConflict;
+                return pending is null ? new Refusal.NotFound() : new TeamRefusal.EditConflict();
             }
 
             if (!pending.Draft.Faults.IsEmpty)
             {
-                return TeamOutcome.SetHasErrors;
+                return new TeamRefusal.SetHasErrors();
             }
 
             // If only questions changed, the author is whoever asks, rather than whoever last edited the rows.
@@ -91,11 +91,11 @@ public sealed class SetUpdates(TeamAuthorizer authorizer, PendingEditLoader load
             }
 
             await SetReviews.RequestApproval(context, set, update);
-            return TeamOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     /// <summary>Undoes an update, unless someone has started or changed the test since. The edits stay.</summary>
-    public Task<TeamOutcome> Undo(
+    public Task<Result<Done>> Undo(
         Guid user, Guid teamId, AppliedUpdate applied, CancellationToken cancel = default) =>
         authorizer.Write(user, teamId, TeamRight.Curate, applied.Undo, cancel);
 
@@ -156,11 +156,11 @@ public sealed class SetUpdates(TeamAuthorizer authorizer, PendingEditLoader load
             && await planner.Plan(context, pending.Set.Id, requested, cancel) is { HasOutdatedChoice: true };
     }
 
-    private async Task<TeamResult<AppliedUpdate>> Commit(TeamContext context, SetUpdatePlan plan)
+    private async Task<Result<AppliedUpdate>> Commit(TeamContext context, SetUpdatePlan plan)
     {
         await context.Lock();
         return await SetReviews.AreRequired(context)
-            ? TeamOutcome.ApprovalRequired
+            ? new TeamRefusal.ApprovalRequired()
             : await planner.Commit(context, plan);
     }
 }

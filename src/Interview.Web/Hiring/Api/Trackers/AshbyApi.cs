@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Interview.Data.Hiring;
 using Interview.Data.Hiring.Assessing;
 using Interview.Data.Hiring.Integrations;
 using Interview.Web.Shared.Configuration;
@@ -77,14 +76,14 @@ internal static class AshbyApi
         }
 
         var unlinked = await tracked.Unlink(caller.Key, caller.Team, id);
-        if (unlinked != TeamOutcome.Succeeded)
+        if (unlinked is not Done)
         {
             return notFound;
         }
 
-        var outcome = await candidates.Withdraw(caller.Key, caller.Team, id);
+        var result = await candidates.Withdraw(caller.Key, caller.Team, id);
         var now = time.GetUtcNow();
-        var update = outcome == TeamOutcome.Succeeded
+        var update = result is Done
             ? AshbyUpdate.CreateCanceled(id, now)
             : AshbyUpdate.CreateCanceled(id, now, "The candidate had started. The result stays in Interview.");
         return CreateSuccess(id, update);

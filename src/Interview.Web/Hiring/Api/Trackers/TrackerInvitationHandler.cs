@@ -1,4 +1,3 @@
-using Interview.Data.Hiring;
 using Interview.Data.Hiring.Api;
 using Interview.Data.Hiring.Assessing;
 using Interview.Data.Hiring.Integrations;
@@ -97,13 +96,15 @@ internal sealed class TrackerInvitationHandler(
         var (key, teamId) = CallerIdentity.Of(context);
         if (await teams.Find(key, teamId) is not { } team)
         {
-            return TrackerStartResult.RejectUnprocessable(TeamRefusals.DescribeForTeam(TeamOutcome.NotFound));
+            return TrackerStartResult.RejectUnprocessable(new Refusal.NotFound().Message);
         }
 
         var link = await invitations.Resend(key, team, assessment, candidate, context.Request);
-        var reason = link.Succeeded
-            ? EmailStatusLabels.DescribeFailure(link.Value!.Emails)
-            : TeamRefusals.DescribeForTeam(link.Outcome);
+        var reason = link switch
+        {
+            SentInvitations sent => EmailStatusLabels.DescribeFailure(sent.Emails),
+            Refusal refusal => refusal.Message,
+        };
         return reason is not null
             ? TrackerStartResult.RejectUnprocessable(reason)
             : new TrackerStartResult(candidate.Id);
@@ -115,7 +116,8 @@ internal sealed class TrackerInvitationHandler(
     {
         var (key, team) = CallerIdentity.Of(context);
         var request = new InvitationRequest([person]) { WantsEmails = true };
-        var answer = (await invitations.Invite(key, team, assessment.Id, request)).Value;
+        var result = await invitations.Invite(key, team, assessment.Id, request);
+        var answer = result is InvitationAnswer accepted ? accepted : null;
         if (answer is { Links: [var link] } && EmailStatusLabels.DescribeFailure(answer.Emails) is { } reason)
         {
             await candidates.Withdraw(key, team, link.Candidate);

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Interview.Data.Hiring;
 using Interview.Data.Hiring.Members;
 using Interview.Data.Hiring.People.Table;
 using Interview.Web.Hiring.Interviewing;
@@ -33,8 +32,8 @@ internal static class CandidateExport
             return TypedResults.NotFound();
         }
 
-        var outcome = await log.RecordDownload(user, teamId, test ?? set ?? teamId, Download.Candidates);
-        return outcome == TeamOutcome.Succeeded
+        var result = await log.RecordDownload(user, teamId, test ?? set ?? teamId, Download.Candidates);
+        return result is Done
             ? TypedResults.File(file.Bytes, file.Type, $"candidates.{format}")
             : TypedResults.NotFound();
     }

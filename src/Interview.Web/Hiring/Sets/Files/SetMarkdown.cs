@@ -66,7 +66,6 @@ internal sealed partial record SetMarkdown(Guid? Id, string Title, SetDefinition
         DrawnPart { ReservedPool: { } pool } draw =>
             string.Create(CultureInfo.InvariantCulture, $"Draw {draw.Count}: reserved/{pool}"),
         DrawnPart draw => FormatTopicDraw(draw),
-        _ => "",
     };
 
     private static string FormatWorth(SetPart part) =>

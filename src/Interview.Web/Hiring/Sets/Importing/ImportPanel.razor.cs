@@ -72,13 +72,13 @@ public sealed partial class ImportPanel
 
         var fileName = preview.File.Name == ImportFile.PastedName ? null : preview.File.Name;
         var result = await Imports.Save(User, Team.Id, fileName, preview.ListEdits(), plan?.Set);
-        if (result.Value is not { } import)
+        if (result is not TeamQuestionImport import)
         {
             Draft.Session.IsStale = true;
             var changed = plan is null ? "one of these questions" : "the set or one of its questions";
-            Refuse(result.Outcome == TeamOutcome.EditConflict
+            Refuse(result is TeamRefusal.EditConflict
                 ? $"Someone changed {changed}. Check the updated preview."
-                : TeamRefusals.DescribeForTeam(result.Outcome));
+                : result.Refusal!.Message);
             return null;
         }
 
@@ -154,17 +154,17 @@ public sealed partial class ImportPanel
     private async Task<string> Undo(TeamQuestionImport import, List<ImportRow> rows)
     {
         var result = await Imports.Undo(User, Team.Id, import);
-        if (!result.Succeeded)
+        if (result is not int retiredCount)
         {
-            return result.Outcome == TeamOutcome.EditConflict
+            return result is TeamRefusal.EditConflict
                 ? "The import wasn't undone, because some of it has been changed or used since."
-                : TeamRefusals.DescribeForTeam(result.Outcome);
+                : result.Refusal!.Message;
         }
 
         Draft.Session.MarkUndone(rows);
-        return result.Value == 0
+        return retiredCount == 0
             ? "Import undone."
-            : $"Import undone. We retired {Numbers.Pluralize(result.Value, "question")} that had already been used.";
+            : $"Import undone. We retired {Numbers.Pluralize(retiredCount, "question")} that had already been used.";
     }
 
     private void Refuse(string reason) => _editor.Problems = ["Nothing was imported.", reason];

@@ -111,7 +111,7 @@ public sealed partial class QuestionDetailsDialog
         var number = Report.Correction!.Number;
         _preview = await Corrections.PreviewUndo(Context.User, TeamId, TestId, Report.ContentHash, number);
         _request = null;
-        _error = _preview is null ? TeamRefusals.DescribeForTeam(TeamOutcome.NotLatestCorrection) : null;
+        _error = _preview is null ? new TeamRefusal.NotLatestCorrection().Message : null;
     }
 
     private Task Choose(EarlierTextChoice choice) =>
@@ -127,17 +127,17 @@ public sealed partial class QuestionDetailsDialog
     private async Task Confirm()
     {
         _isSaving = true;
-        var outcome = _request is null
+        var result = _request is null
             ? await Corrections.Undo(Context.User, TeamId, TestId, Report.ContentHash, Report.Correction!.Number)
             : await Corrections.Apply(Context.User, TeamId, TestId, _request, _reason);
-        if (outcome == TeamOutcome.EditConflict && _request is not null)
+        if (result is TeamRefusal.EditConflict && _request is not null)
         {
             await Preview(_request);
             _error ??= "The test has just changed, so nothing was re-scored. Check this again.";
         }
         else
         {
-            await Finish(outcome);
+            await Finish(result.Refusal);
         }
 
         _isSaving = false;
@@ -148,14 +148,14 @@ public sealed partial class QuestionDetailsDialog
         var basis = new SetDraft(Context.Set.Title, Context.Set.Draft);
         var changed = basis with { Definition = basis.Definition.ReplaceQuestion(Report.Question.Id, successor.Id) };
         var saved = await Sets.Merge(Context.User, TeamId, Context.Set.Id, basis, changed);
-        await Finish(saved.Value?.Refused is null ? saved.Outcome : TeamOutcome.EditConflict);
+        await Finish(saved is SetSaveResult { Refused: not null } ? new TeamRefusal.EditConflict() : saved.Refusal);
     }
 
-    private async Task Finish(TeamOutcome outcome)
+    private async Task Finish(Refusal? refusal)
     {
-        if (outcome != TeamOutcome.Succeeded)
+        if (refusal is not null)
         {
-            _error = TeamRefusals.DescribeForTeam(outcome);
+            _error = refusal.Message;
             return;
         }
 

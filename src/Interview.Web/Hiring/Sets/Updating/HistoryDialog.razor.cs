@@ -37,12 +37,12 @@ public sealed partial class HistoryDialog
     private async Task Apply(ReviewStep step)
     {
         var comment = FormText.NormalizeLines(_comment);
-        var outcome = await Reviews.ApplyStep(
+        var result = await Reviews.ApplyStep(
             Context.User, Context.Team.Id, Context.Set.Id, _review!.ContentHash, step, comment);
         await Load();
-        if (outcome != TeamOutcome.Succeeded)
+        if (result is Refusal refusal)
         {
-            _error = TeamRefusals.DescribeForTeam(outcome);
+            _error = refusal.Message;
             return;
         }
 

@@ -1,4 +1,3 @@
-using Interview.Data.Hiring;
 using MudBlazor;
 
 namespace Interview.Web.Hiring.Sets.Updating;
@@ -6,17 +5,18 @@ namespace Interview.Web.Hiring.Sets.Updating;
 /// <summary>Reloads a set's page after a command, and says how the command went.</summary>
 internal static class OutcomeSnackbar
 {
-    public static async Task Report(
+    public static async Task Report<T>(
         this ISnackbar snackbar,
         SetContext context,
-        TeamOutcome outcome,
+        Result<T> result,
         string message,
-        Func<Task<TeamOutcome>>? undo = null)
+        Func<T, Task<Result<Done>>>? undo = null)
+        where T : notnull
     {
         await context.Reload();
-        if (outcome != TeamOutcome.Succeeded)
+        if (result is not T value)
         {
-            snackbar.ShowRefusal(outcome);
+            snackbar.ShowRefusal(result.Refusal);
         }
         else if (undo is null)
         {
@@ -24,11 +24,11 @@ internal static class OutcomeSnackbar
         }
         else
         {
-            snackbar.OfferUndo(message, () => Undo(snackbar, context, undo));
+            snackbar.OfferUndo(message, () => Undo(snackbar, context, () => undo(value)));
         }
     }
 
-    private static async Task Undo(ISnackbar snackbar, SetContext context, Func<Task<TeamOutcome>> undo)
+    private static async Task Undo(ISnackbar snackbar, SetContext context, Func<Task<Result<Done>>> undo)
     {
         if (await context.Flush())
         {

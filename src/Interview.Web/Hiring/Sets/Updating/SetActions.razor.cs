@@ -177,7 +177,7 @@ public sealed partial class SetActions
         var team = Context.Team.Id;
         var result = await Discards.Discard(Context.User, team, Context.Set.Id, pending.Basis);
         await Snackbar.Report(
-            Context, result.Outcome, "Edits discarded.", () => Discards.Undo(Context.User, team, result.Value!));
+            Context, result, "Edits discarded.", discarded => Discards.Undo(Context.User, team, discarded));
     }
 
     /// <summary>Sets share their questions, so an edit may have been made for another set.</summary>

@@ -48,7 +48,7 @@ public sealed partial class UpdateDialog
         && !IsApproving
         && !Pending.Edits.Any(edit => edit is { Part: DrawnPart, QuestionId: not null });
 
-    private (string Label, Func<Task<TeamOutcome>> Command) MainAction => (IsApproving, Context.Team.ReviewsSets) switch
+    private (string Label, Func<Task<Refusal?>> Command) MainAction => (IsApproving, Context.Team.ReviewsSets) switch
     {
         (true, _) => ("Approve and update", Approve),
         (_, true) => ("Ask for approval", AskForApproval),
@@ -101,7 +101,7 @@ public sealed partial class UpdateDialog
         return LoadPreview();
     }
 
-    private async Task Run(Func<Task<TeamOutcome>> command)
+    private async Task Run(Func<Task<Refusal?>> command)
     {
         if (_isSaving)
         {
@@ -109,57 +109,58 @@ public sealed partial class UpdateDialog
         }
 
         _isSaving = true;
-        var outcome = await command();
-        if (outcome == TeamOutcome.Succeeded)
+        var refusal = await command();
+        if (refusal is null)
         {
             return;
         }
 
-        _error = outcome == TeamOutcome.EditConflict
+        _error = refusal is TeamRefusal.EditConflict
             ? "The set or its test has just changed, so nothing was updated. Check this again."
-            : TeamRefusals.DescribeForTeam(outcome);
+            : refusal.Message;
         await Load();
         _isSaving = false;
     }
 
-    private async Task<TeamOutcome> Apply()
+    private async Task<Refusal?> Apply()
     {
         var result = await Updates.Apply(Context.User, TeamId, SetId, Request);
-        var message = result.Value is { IsSeparate: true }
+        var message = result is AppliedUpdate { IsSeparate: true }
             ? "Updated, with a separate ranking. Their links still work."
             : "Updated. Their links still work.";
-        return await Report(result.Outcome, message, () => Updates.Undo(Context.User, TeamId, result.Value!));
+        return await Report(result, message, applied => Updates.Undo(Context.User, TeamId, applied));
     }
 
-    private async Task<TeamOutcome> AskForApproval() => await Report(
+    private async Task<Refusal?> AskForApproval() => await Report(
         await Updates.RequestApproval(Context.User, TeamId, SetId, Request),
         "The test will be updated once a second person approves.");
 
-    private async Task<TeamOutcome> Approve() => await Report(
+    private async Task<Refusal?> Approve() => await Report(
         await Reviews.ApplyStep(
             Context.User, TeamId, SetId, _review!.ContentHash, ReviewStep.Published, comment: ""),
         "Approved and updated.");
 
-    private async Task<TeamOutcome> SaveAsNewSet()
+    private async Task<Refusal?> SaveAsNewSet()
     {
         var created = await Discards.SaveAsNewSet(Context.User, TeamId, SetId, Pending.Basis);
-        if (created.Succeeded)
+        if (created is Guid id)
         {
-            Navigation.NavigateTo($"{Context.TeamUrl}/sets/{created.Value}", forceLoad: true);
+            Navigation.NavigateTo($"{Context.TeamUrl}/sets/{id}", forceLoad: true);
         }
 
-        return created.Outcome;
+        return created.Refusal;
     }
 
-    private async Task<TeamOutcome> Report(TeamOutcome outcome, string message, Func<Task<TeamOutcome>>? undo = null)
+    private async Task<Refusal?> Report<T>(Result<T> result, string message, Func<T, Task<Result<Done>>>? undo = null)
+        where T : notnull
     {
-        if (outcome == TeamOutcome.Succeeded)
+        if (result is not Refusal)
         {
-            await Snackbar.Report(Context, outcome, message, undo);
+            await Snackbar.Report(Context, result, message, undo);
             Finish();
         }
 
-        return outcome;
+        return result.Refusal;
     }
 
     private void Finish()

@@ -69,7 +69,7 @@ public sealed partial class QuestionPane(TeamQuestionStore questionStore, IDialo
     internal bool IsSaving => _isCopying || !Session.Saving.IsCompletedSuccessfully;
 
     /// <summary>Whether the editor holds an edit that couldn't be saved.</summary>
-    internal bool IsRefused => Session.Outcome != TeamOutcome.Succeeded || Session.IsPending;
+    internal bool IsRefused => Session.Refusal is not null || Session.IsPending;
 
     [Inject] private TeamQuestionEditSession Session { get; set; } = null!;
 
@@ -124,7 +124,7 @@ public sealed partial class QuestionPane(TeamQuestionStore questionStore, IDialo
         await Session.Saving;
 
         // No edit can fix a question that's retired or gone, so that mustn't block the page.
-        return Session is { IsPending: false, Outcome: TeamOutcome.Succeeded or TeamOutcome.NotFound };
+        return Session is { IsPending: false, Refusal: null or Refusal.NotFound };
     }
 
     /// <inheritdoc/>
@@ -200,12 +200,12 @@ public sealed partial class QuestionPane(TeamQuestionStore questionStore, IDialo
             return true;
         }
 
-        var before = (Session.TeamQuestion.LatestSource, Session.TeamQuestion.State, Session.Outcome, IsRefused);
+        var before = (Session.TeamQuestion.LatestSource, Session.TeamQuestion.State, Session.Refusal, IsRefused);
         var saving = Session.Save();
         await SavingChanged.InvokeAsync();
         await saving;
         StateHasChanged();
-        if ((Session.TeamQuestion.LatestSource, Session.TeamQuestion.State, Session.Outcome, IsRefused) != before)
+        if ((Session.TeamQuestion.LatestSource, Session.TeamQuestion.State, Session.Refusal, IsRefused) != before)
         {
             await Saved.InvokeAsync();
         }
@@ -259,8 +259,8 @@ public sealed partial class QuestionPane(TeamQuestionStore questionStore, IDialo
         _isCopying = true;
         var (copy, problem) = await Writer.Add(
             User, Team.Id, new QuestionDraft(TeamQuestionText.WithoutId(Shown.Source)));
-        var outcome = copy is null ? TeamOutcome.NotFound : await Session.SaveAs(copy);
-        if (outcome == TeamOutcome.Succeeded)
+        Result<Done> result = copy is null ? new Refusal.NotFound() : await Session.SaveAs(copy);
+        if (result is Done)
         {
             _copyId = copy!.Id;
             await Load();
@@ -268,7 +268,7 @@ public sealed partial class QuestionPane(TeamQuestionStore questionStore, IDialo
         }
         else
         {
-            snackbar.Add($"This question can't be copied. {problem ?? TeamRefusals.DescribeForTeam(outcome)}");
+            snackbar.Add($"This question can't be copied. {problem ?? result.Refusal?.Message}");
         }
 
         _isCopying = false;
@@ -320,8 +320,8 @@ public sealed partial class QuestionPane(TeamQuestionStore questionStore, IDialo
             return;
         }
 
-        var outcome = await questionStore.ApplyStep(User, Team.Id, Shown.Id, Shown.ContentHash, step, comment: "");
-        snackbar.ShowRefusal(outcome);
+        var result = await questionStore.ApplyStep(User, Team.Id, Shown.Id, Shown.ContentHash, step, comment: "");
+        snackbar.ShowRefusal(result.Refusal);
         await Refresh();
     }
 

@@ -1,4 +1,3 @@
-using Interview.Data.Hiring;
 using Interview.Data.Hiring.TeamQuestions;
 using Interview.Data.Questions;
 using Interview.Questions;
@@ -19,7 +18,7 @@ internal sealed class QuestionWriter(
             return (null, result.Problem);
         }
 
-        var outcome = await new DatabaseRetryPolicy(time).Run(() => questionStore.Save(user, team, question));
-        return outcome == TeamOutcome.Succeeded ? (question, null) : (null, TeamRefusals.DescribeForTeam(outcome));
+        var saved = await new DatabaseRetryPolicy(time).Run(() => questionStore.Save(user, team, question));
+        return saved is Refusal refusal ? (null, refusal.Message) : (question, null);
     }
 }

@@ -32,8 +32,8 @@ internal sealed class TeamQuestionEditSession(
 
     public CheckedDraft Checked { get; private set; } = null!;
 
-    /// <summary>The result of the last save.</summary>
-    public TeamOutcome Outcome { get; private set; } = TeamOutcome.Succeeded;
+    /// <summary>Why the last save was refused, or null if it succeeded.</summary>
+    public Refusal? Refusal { get; private set; }
 
     /// <summary>After a conflict, the text that keeping the member's edits would store.</summary>
     public string SavedSource { get; private set; } = "";
@@ -108,7 +108,7 @@ internal sealed class TeamQuestionEditSession(
     public Task UseTheirs() => Open(TeamQuestion, Merge(Draft, TeamQuestion).UsingTheirs);
 
     /// <summary>Saves the draft as an edit of a copy, which has the text that the member began with.</summary>
-    public async Task<TeamOutcome> SaveAs(Question copy)
+    public async Task<Result<Done>> SaveAs(Question copy)
     {
         var draft = await checker.Check(_user, copy.Id, Draft);
         _openedAt = DateTimeOffset.MaxValue;
@@ -120,7 +120,7 @@ internal sealed class TeamQuestionEditSession(
     private async Task Open(TeamQuestion teamQuestion, QuestionDraft draft)
     {
         TeamQuestion = teamQuestion;
-        Outcome = TeamOutcome.Succeeded;
+        Refusal = null;
         IsPending = false;
         HasUnseenEdits = false;
         _openedAt = time.GetUtcNow();
@@ -143,7 +143,7 @@ internal sealed class TeamQuestionEditSession(
             return;
         }
 
-        if (text == _savedText && TeamQuestion.IncompleteSource is null && Outcome == TeamOutcome.Succeeded)
+        if (text == _savedText && TeamQuestion.IncompleteSource is null && Refusal is null)
         {
             _olderHashes = null;
             return;
@@ -159,24 +159,24 @@ internal sealed class TeamQuestionEditSession(
         Checked = await checker.Check(_user, TeamQuestion.Question.Id, Draft);
 
         // No stored text is empty, so that basis conflicts with any text but the one that's being saved.
-        var outcome = await WriteAndReload(_olderHashes is null ? _basis : "", Checked);
+        var written = await WriteAndReload(_olderHashes is null ? _basis : "", Checked);
         var hasUnseenEdits = false;
-        if (outcome == TeamOutcome.EditConflict)
+        if (written is TeamRefusal.EditConflict)
         {
             var merge = Merge(mine, TeamQuestion);
             var result = await checker.Check(_user, TeamQuestion.Question.Id, merge.KeepingMine);
             SavedSource = result.Source;
             if (!merge.HasConflict || TeamQuestion.LatestSource == _overwritable)
             {
-                outcome = await WriteAndReload(TeamQuestion.LatestSource, result);
+                written = await WriteAndReload(TeamQuestion.LatestSource, result);
                 Checked = Checked with { Problem = result.Problem };
                 hasUnseenEdits = merge.KeepingMine.GetText() != text;
             }
         }
 
         _overwritable = null;
-        Outcome = outcome;
-        if (outcome == TeamOutcome.Succeeded)
+        Refusal = written.Refusal;
+        if (written is Done)
         {
             _savedText = text;
             SetBasis(Checked.Question?.Source ?? Checked.Source);
@@ -187,15 +187,15 @@ internal sealed class TeamQuestionEditSession(
     private QuestionMerge Merge(QuestionDraft mine, TeamQuestion theirs) =>
         QuestionMerge.Compute(Read(_basis), Read(theirs.LatestSource), mine, _olderHashes);
 
-    private async Task<TeamOutcome> WriteAndReload(string basis, CheckedDraft draft)
+    private async Task<Result<Done>> WriteAndReload(string basis, CheckedDraft draft)
     {
-        var outcome = await Retries.Run(() => Write(TeamQuestion.Question.Id, basis, draft));
+        var written = await Retries.Run(() => Write(TeamQuestion.Question.Id, basis, draft));
         TeamQuestion = await Retries.Run(() => questionStore.Find(_user, _team, TeamQuestion.Question.Id))
             ?? TeamQuestion;
-        return outcome;
+        return written;
     }
 
-    private Task<TeamOutcome> Write(string id, string basis, CheckedDraft draft) =>
+    private Task<Result<Done>> Write(string id, string basis, CheckedDraft draft) =>
         draft.Question is { } question
             ? autosave.Save(_user, _team, new AutosaveEdit(basis, question, _openedAt))
             : autosave.SaveIncomplete(_user, _team, id, basis, draft.Source);

@@ -92,15 +92,15 @@ public sealed partial class TeamQuestionHistoryDialog(TeamQuestionStore question
         await Finish(await questionStore.ApplyStep(
             User, Team.Id, TeamQuestion.Question.Id, _readHash ?? Opened.Question.ContentHash, step, _comment));
 
-    private async Task Finish(TeamOutcome outcome)
+    private async Task Finish(Result<Done> result)
     {
-        if (outcome == TeamOutcome.Succeeded)
+        if (result is Done)
         {
             Dialog.Close();
             return;
         }
 
-        _problem = TeamRefusals.DescribeForTeam(outcome);
+        _problem = result.Refusal?.Message;
         await Load();
         _readHash = TeamQuestion.Question.ContentHash;
     }

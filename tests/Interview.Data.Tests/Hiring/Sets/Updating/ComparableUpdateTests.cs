@@ -5,6 +5,7 @@ using Interview.Data.Hiring.PassingScores;
 using Interview.Data.Hiring.Reports;
 using Interview.Data.Hiring.Sets;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 
 namespace Interview.Data.Tests.Hiring.Sets.Updating;
 
@@ -105,7 +106,8 @@ public abstract class ComparableUpdateTests(Database database)
 
         var hash = (await FindReport(test, test.First.Question)).ContentHash;
         var included = await database.Corrections.Undo(test.Team.Curator, test.Team.Id, test.Id, hash, 1, Cancel);
-        Assert.Equal((TeamOutcome.NotLatestCorrection, TeamOutcome.UpdateInUse), (included, await test.Undo(update)));
+        Assert.IsType<TeamRefusal.NotLatestCorrection>(included.Refusal);
+        Assert.IsType<TeamRefusal.UpdateInUse>((await test.Undo(update)).Refusal);
         Assert.Equal("1/1, 1/1", await test.GetScores());
     }
 
@@ -120,7 +122,7 @@ public abstract class ComparableUpdateTests(Database database)
         var update = await test.Update();
         Assert.Equal(Decision.Open, (await test.GetOverview()).Ranking[0].Decision);
 
-        Assert.Equal(TeamOutcome.Succeeded, await test.Undo(update));
+        (await test.Undo(update)).Succeeded();
 
         Assert.Equal(Decision.Decline, (await test.GetOverview()).Ranking[0].Decision);
         Assert.Equal("1/2", await test.GetScores());

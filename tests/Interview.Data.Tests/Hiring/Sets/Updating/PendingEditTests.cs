@@ -80,7 +80,7 @@ public abstract class PendingEditTests(Database database)
         var seen = await test.FindPending();
         await test.Edit(OpenTest.Fixed);
 
-        Assert.Equal(TeamOutcome.EditConflict, (await test.Apply(new(seen.Basis))).Outcome);
+        Assert.IsType<TeamRefusal.EditConflict>((await test.Apply(new(seen.Basis))).Refusal);
     }
 
     [Fact]
@@ -95,7 +95,7 @@ public abstract class PendingEditTests(Database database)
         var discarded = await discards.Discard(test.Team.Curator, test.Team.Id, test.Set, basis, Cancel);
         Assert.Empty((await test.FindPending()).Edits);
 
-        await discards.Undo(test.Team.Curator, test.Team.Id, discarded.Value!, Cancel);
+        await discards.Undo(test.Team.Curator, test.Team.Id, discarded.Succeeded(), Cancel);
         Assert.Equal(basis, (await test.FindPending()).Basis);
     }
 
@@ -109,7 +109,7 @@ public abstract class PendingEditTests(Database database)
 
         var copy = await test.Get<SetDiscards>().SaveAsNewSet(test.Team.Curator, test.Team.Id, test.Set, basis, Cancel);
 
-        var sections = await database.Sets.Draw(test.Team.Curator, test.Team.Id, copy.Value, Cancel);
+        var sections = await database.Sets.Draw(test.Team.Curator, test.Team.Id, copy.Succeeded(), Cancel);
         Assert.Equal("Which one elects?", sections![0].Questions[0].Prompt.Plain);
         Assert.Empty((await test.FindPending()).Edits);
     }
@@ -121,9 +121,9 @@ public abstract class PendingEditTests(Database database)
         await test.Take("0", "0");
         var request = await RequestApproval(test);
 
-        Assert.Equal(TeamOutcome.ApprovalRequired, (await test.Apply(request)).Outcome);
-        Assert.Equal(TeamOutcome.SelfApproval, await Approve(test, test.Team.Curator));
-        Assert.Equal(TeamOutcome.Succeeded, await Approve(test, test.Team.Reviewer));
+        Assert.IsType<TeamRefusal.ApprovalRequired>((await test.Apply(request)).Refusal);
+        Assert.IsType<TeamRefusal.SelfApproval>((await Approve(test, test.Team.Curator)).Refusal);
+        (await Approve(test, test.Team.Reviewer)).Succeeded();
         Assert.Equal("1/2", await test.GetScores());
     }
 
@@ -135,7 +135,7 @@ public abstract class PendingEditTests(Database database)
         await RequestApproval(test);
         await test.Take("0", "0");
 
-        Assert.Equal(TeamOutcome.EditConflict, await Approve(test, test.Team.Reviewer));
+        Assert.IsType<TeamRefusal.EditConflict>((await Approve(test, test.Team.Reviewer)).Refusal);
         Assert.True((await test.FindPending()).IsRequestOutdated);
         Assert.Equal("2/2, 2/2", await test.GetScores());
     }
@@ -147,7 +147,7 @@ public abstract class PendingEditTests(Database database)
         await RequestApproval(test);
         await test.Edit($"Today: {OpenTest.Fixed}");
 
-        Assert.Equal(TeamOutcome.EditConflict, await Approve(test, test.Team.Reviewer));
+        Assert.IsType<TeamRefusal.EditConflict>((await Approve(test, test.Team.Reviewer)).Refusal);
         Assert.True((await test.FindPending()).IsRequestOutdated);
     }
 
@@ -161,16 +161,17 @@ public abstract class PendingEditTests(Database database)
         await test.Get<SetLifecycle>().SetArchived(user, team, test.Set, isArchived: true, Cancel);
         var browser = await database.Visitors.Create(Cancel);
 
-        TeamOutcome[] outcomes =
+        Refusal?[] refusals =
         [
-            (await test.Get<IdempotentInvitations>().Invite(user, team, test.Id, new([new("Al", "")]), Cancel)).Outcome,
-            (await test.Get<AssessmentLinks>().Enroll(link.Value!, browser, "Ann", "a@example.org", Cancel)).Outcome,
-            (await database.Assessments.Create(user, team, test.Set, 1, TestTeam.Terms(database), Cancel)).Outcome,
-            (await test.Get<LiveInterviews>().Start(user, team, test.Set, new([user]) { Name = "Al" }, Cancel)).Outcome,
+            (await test.Get<IdempotentInvitations>().Invite(user, team, test.Id, new([new("Al", "")]), Cancel)).Refusal,
+            (await test.Get<AssessmentLinks>().Enroll(
+                link.Succeeded(), browser, "Ann", "a@example.org", Cancel)).Refusal,
+            (await database.Assessments.Create(user, team, test.Set, 1, TestTeam.Terms(database), Cancel)).Refusal,
+            (await test.Get<LiveInterviews>().Start(user, team, test.Set, new([user]) { Name = "Al" }, Cancel)).Refusal,
         ];
         await test.Take(invited, "0");
 
-        Assert.All(outcomes, outcome => Assert.Equal(TeamOutcome.SetArchived, outcome));
+        Assert.All(refusals, refusal => Assert.IsType<TeamRefusal.SetArchived>(refusal));
         Assert.Equal("1/2", await test.GetScores());
     }
 
@@ -183,7 +184,7 @@ public abstract class PendingEditTests(Database database)
         return request;
     }
 
-    private async Task<TeamOutcome> Approve(OpenTest test, Guid user)
+    private async Task<Result<Done>> Approve(OpenTest test, Guid user)
     {
         var review = await database.SetReviews.Find(user, test.Team.Id, test.Set, Cancel);
         return await database.SetReviews.ApplyStep(

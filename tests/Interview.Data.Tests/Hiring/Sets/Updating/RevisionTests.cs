@@ -7,6 +7,7 @@ using Interview.Data.Hiring.Sets;
 using Interview.Data.Hiring.Sets.Updating;
 using Interview.Data.Hiring.TeamQuestions;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Tests.Hiring.Sets.Updating;
@@ -59,7 +60,7 @@ public abstract class RevisionTests(Database database)
             .Save(test.Team.Curator, test.Team.Id, "a.md", [edit], cancel: Cancel);
         Assert.Equal("New.", await GetModelAnswer(test));
 
-        await test.Get<TeamQuestionImports>().Undo(test.Team.Curator, test.Team.Id, import.Value!, Cancel);
+        await test.Get<TeamQuestionImports>().Undo(test.Team.Curator, test.Team.Id, import.Succeeded(), Cancel);
         Assert.Equal("Old.", await GetModelAnswer(test));
     }
 
@@ -178,7 +179,7 @@ public abstract class RevisionTests(Database database)
         await test.Edit($"{OpenTest.Typo}\n\n## Why\n\nIt votes.");
 
         var statistics = await test.Get<AssessmentReports>().GetStatistics(user, team, test.Id, Cancel);
-        var kit = await test.Get<LiveInterviewKits>().GetForInterview(user, team, interview.Value, Cancel);
+        var kit = await test.Get<LiveInterviewKits>().GetForInterview(user, team, interview.Succeeded(), Cancel);
         Assert.Equal("It votes.", (await test.GetItems(candidate))[0].Solution.Explanation.Plain);
         Assert.Contains(statistics!.Items, item => item.Question.Explanation.Plain == "It votes.");
         Assert.Equal("It votes.", kit!.Questions[0].Question.Explanation.Plain);

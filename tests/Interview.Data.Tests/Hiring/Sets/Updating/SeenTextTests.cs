@@ -3,6 +3,7 @@ using Interview.Data.Hiring.Reports;
 using Interview.Data.Hiring.Sets.Updating;
 using Interview.Data.Model;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Upgrades;
 using Microsoft.EntityFrameworkCore;
 
@@ -156,7 +157,8 @@ public sealed class SeenTextTests(SqliteWithoutBank fixture) : IClassFixture<Sql
 
         var outcome = await Apply(test, request);
 
-        Assert.Equal((TeamOutcome.InvalidCorrection, "2/2"), (outcome, await test.GetScores()));
+        Assert.IsType<TeamRefusal.InvalidCorrection>(outcome.Refusal);
+        Assert.Equal("2/2", await test.GetScores());
     }
 
     [Fact]
@@ -250,8 +252,8 @@ public sealed class SeenTextTests(SqliteWithoutBank fixture) : IClassFixture<Sql
 
         await test.Take("1", "0");
 
-        Assert.Equal(TeamOutcome.EditConflict, (await test.Apply(update)).Outcome);
-        Assert.Equal(TeamOutcome.EditConflict, await Apply(test, correction));
+        Assert.IsType<TeamRefusal.EditConflict>((await test.Apply(update)).Refusal);
+        Assert.IsType<TeamRefusal.EditConflict>((await Apply(test, correction)).Refusal);
         Assert.Equal("2/2, 2/2", await test.GetScores());
     }
 
@@ -266,7 +268,8 @@ public sealed class SeenTextTests(SqliteWithoutBank fixture) : IClassFixture<Sql
 
         var result = await test.Apply(new((await test.FindPending()).Basis) { Choices = [.. choices] });
 
-        Assert.Equal((TeamOutcome.EditConflict, "2/2"), (result.Outcome, await test.GetScores()));
+        Assert.IsType<TeamRefusal.EditConflict>(result.Refusal);
+        Assert.Equal("2/2", await test.GetScores());
     }
 
     [Fact]
@@ -424,7 +427,7 @@ public sealed class SeenTextTests(SqliteWithoutBank fixture) : IClassFixture<Sql
         await fixture.Database.RunUpgradeStep<Step09Corrections>();
 
         Assert.Equal(("2/2, 1/2", 1), (await test.GetScores(), (await FindReport(test)).Misscored));
-        Assert.Equal(TeamOutcome.Succeeded, await Apply(test, new CorrectionRequest(original, original)));
+        (await Apply(test, new CorrectionRequest(original, original))).Succeeded();
         Assert.Equal(("2/2, 2/2", 0), (await test.GetScores(), (await FindReport(test)).Misscored));
     }
 
@@ -443,7 +446,7 @@ public sealed class SeenTextTests(SqliteWithoutBank fixture) : IClassFixture<Sql
     private static async Task<ItemReport> FindReport(OpenTest test) =>
         (await test.GetOverview()).Statistics.Items.Single(item => item.Question.Id == test.First.Question);
 
-    private Task<TeamOutcome> Apply(OpenTest test, CorrectionRequest request) =>
+    private Task<Result<Done>> Apply(OpenTest test, CorrectionRequest request) =>
         fixture.Database.Corrections.Apply(test.Team.Curator, test.Team.Id, test.Id, request, "Why", Cancel);
 
     /// <summary>In that format, the key of the original text also scored the answers to its later wordings.</summary>

@@ -45,19 +45,20 @@ public abstract class SeparateUpdateTests(Database database)
     {
         var test = await OpenTest.Create(database);
         var link = await database.Assessments.CreatePublicLink(test.Team.Curator, test.Team.Id, test.Id, 2, Cancel);
-        await Attempt.Start(database, (await Enroll()).Value!);
+        await Attempt.Start(database, (await Enroll()).Succeeded());
         await test.Edit(OpenTest.Another);
         var update = await test.Update();
         var second = await Enroll();
-        Assert.Equal(TeamOutcome.Full, (await Enroll()).Outcome);
+        Assert.IsType<TeamRefusal.Full>((await Enroll()).Refusal);
 
-        Assert.Equal(TeamOutcome.Succeeded, await test.Undo(update));
+        (await test.Undo(update)).Succeeded();
 
-        await test.Take(new CandidateLink(Guid.Empty, second.Value!), "0");
-        Assert.Equal(("1/2", TeamOutcome.Full), (await test.GetScores(), (await Enroll()).Outcome));
+        await test.Take(new CandidateLink(Guid.Empty, second.Succeeded()), "0");
+        Assert.Equal("1/2", await test.GetScores());
+        Assert.IsType<TeamRefusal.Full>((await Enroll()).Refusal);
 
-        async Task<TeamResult<string>> Enroll() => await test.Get<AssessmentLinks>()
-            .Enroll(link.Value!, await database.Visitors.Create(Cancel), "Ann", "ann@example.org", Cancel);
+        async Task<Result<string>> Enroll() => await test.Get<AssessmentLinks>()
+            .Enroll(link.Succeeded(), await database.Visitors.Create(Cancel), "Ann", "ann@example.org", Cancel);
     }
 
     [Fact]
@@ -72,7 +73,7 @@ public abstract class SeparateUpdateTests(Database database)
 
         var update = await test.Update();
         Assert.Equal(40, Assert.Single(await database.Delivers<InvitationChange>()).To.Facts.Minutes);
-        Assert.Equal(TeamOutcome.Succeeded, await test.Undo(update));
+        (await test.Undo(update)).Succeeded();
         Assert.Equal(30, Assert.Single(await database.Delivers<InvitationChange>()).To.Facts.Minutes);
     }
 
@@ -100,7 +101,7 @@ public abstract class SeparateUpdateTests(Database database)
         var test = await OpenTest.Create(database);
         NewCandidate[] people = [.. Enumerable.Repeat(new NewCandidate("Ann", ""), 12)];
         var links =
-            (await database.Repeatable.InviteAll(test.Team.Curator, test.Team.Id, test.Id, people, Cancel)).Value!;
+            (await database.Repeatable.InviteAll(test.Team.Curator, test.Team.Id, test.Id, people, Cancel)).Succeeded();
         await test.Edit(OpenTest.Another);
 
         var updating = Task.Run(() => test.Update(), Cancel);
