@@ -87,7 +87,7 @@ public abstract class InvitationStatusTests(Database database)
         (await Extend(5)).Succeeded();
         (await database.Seats.Start(early.Key, browser, Cancel)).Succeeded();
 
-        Task<Result<Done>> Extend(int days) => database.Candidates.UpdateInvitation(
+        Task<Result<List<SavedInvitationChange>>> Extend(int days) => database.Candidates.UpdateInvitation(
             _team.Owner, _team.Id, early.Candidate, extraMinutes: null, start.AddDays(days), Cancel);
     }
 

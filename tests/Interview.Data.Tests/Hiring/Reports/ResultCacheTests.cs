@@ -321,7 +321,8 @@ public abstract class ResultCacheTests(Database database)
             return await CohortVersion.Load(work, assessment, previous, contributors: [], Cancel);
         });
 
-    private static async Task<T> Read<T>(ScriptedRound round, Func<TeamContext, Task<T>> read) =>
+    private static async Task<T> Read<T>(ScriptedRound round, Func<TeamContext, Task<T>> read)
+        where T : class? =>
         (await round.Service<TeamAuthorizer>().Read(round.Team.Owner, round.Team.Id, TeamRight.Read, read, Cancel))!;
 
     /// <summary>Checks that the cache equals a fresh load, although it hasn't read any answer again.</summary>

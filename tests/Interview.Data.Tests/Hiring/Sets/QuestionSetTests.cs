@@ -121,7 +121,7 @@ public abstract class QuestionSetTests(Database database)
     /// <summary>A question of the bank that no other test edits.</summary>
     private string Ask(string name) => database.Bank.Put(SelfGraded.Ask($"{Guid.NewGuid():n}/{name}")).Id;
 
-    private Task<Result<Done>> Save(TestTeam team, Guid set, params SetPart[] parts) => Sets.Save(
+    private Task<Result<SetSaveResult>> Save(TestTeam team, Guid set, params SetPart[] parts) => Sets.Save(
         team.Curator,
         team.Id,
         set,

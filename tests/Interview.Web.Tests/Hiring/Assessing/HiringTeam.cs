@@ -3,6 +3,7 @@ using Interview.Data.Hiring.Api;
 using Interview.Data.Hiring.Assessing;
 using Interview.Data.Hiring.Leaks;
 using Interview.Data.Hiring.Members;
+using Interview.Data.Hiring.Messages;
 using Interview.Data.Hiring.Reports;
 using Interview.Data.Hiring.Sets;
 using Interview.Data.Tests.Shortcuts;
