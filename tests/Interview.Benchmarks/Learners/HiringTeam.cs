@@ -40,9 +40,13 @@ internal static class HiringTeam
         var people = Enumerable.Range(1, candidates)
             .Select(number => new NewCandidate($"Candidate {number}", $"candidate-{number}@example.org"))
             .ToArray();
-        var links = (await services.GetRequiredService<IdempotentInvitations>().InviteAll(
-            owner, team, assessment, people, cancel)).Succeeded()
-            ?? throw new NotMeasuredException("The candidates were not invited.");
+        var invited = await services.GetRequiredService<IdempotentInvitations>().InviteAll(
+            owner, team, assessment, people, cancel);
+        if (invited is not IReadOnlyList<CandidateLink> links)
+        {
+            throw new NotMeasuredException("The candidates were not invited.");
+        }
+
         return [.. links.Select(link => $"/assess/{link.Key}")];
     }
 

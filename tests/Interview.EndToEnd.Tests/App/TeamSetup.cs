@@ -54,8 +54,7 @@ internal static class TeamSetup
             var text = TeamQuestionText.WithId(
                 id, QuestionFormParser.Normalize($"{prompt}\n- [ ] A mutex\n- [x] A lease"));
             var question = questions.Parse(id, text).Question!;
-            var outcome = await services.GetRequiredService<TeamQuestionStore>().Save(owner, teamId, question, Cancel);
-            outcome.Succeeded();
+            (await services.GetRequiredService<TeamQuestionStore>().Save(owner, teamId, question, Cancel)).Succeeded();
             own.Add(new FixedPart(id));
         }
 

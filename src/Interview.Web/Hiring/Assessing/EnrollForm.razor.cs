@@ -2,7 +2,6 @@ using Interview.Data.Hiring;
 using Interview.Data.Hiring.Assessing;
 using Interview.Data.Visitors;
 using Interview.Web.Accounts.Forms;
-using Interview.Web.Shared;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Components;
 
