@@ -205,9 +205,9 @@ public sealed class AssessmentPageTests(SmallApp app) : IClassFixture<SmallApp>
     private async Task<string> Link(AssessmentTerms? terms = null) =>
         $"/assess/{(await (await Team(terms)).Invite()).Key}";
 
-    /// <summary>Follows a rejected form's redirect and returns the alert's text.</summary>
-    private async Task<string> Alert(HttpResponseMessage refused) =>
-        (await _browser.Page(refused.Target()!)).QuerySelector("[role=alert]")!.TextContent;
+    /// <summary>Returns the text of a refused form's alert.</summary>
+    private static async Task<string> Alert(HttpResponseMessage refused) =>
+        (await refused.Page()).QuerySelector("[role=alert]")!.TextContent;
 
     /// <summary>Ends all attempts at once, as if everybody had submitted.</summary>
     private Task<object?> End(HiringTeam team) => app.Query(
