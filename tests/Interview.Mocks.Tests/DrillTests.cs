@@ -39,7 +39,7 @@ public sealed class DrillTests
     {
         var played = PlayToTheFixes();
 
-        played.Add([new Cue(CueKind.Worry).Say("What worries you most?")]);
+        played.Add([new RemarkMade(new Cue(CueKind.Worry), "What worries you most?")]);
 
         Assert.Equal(CueKind.Worry, played.MockState.Open!.Cue!.Move);
         Assert.Equal(new MockPlace(4, 1), FixOptions.Find(played.MockState)!.Place);
@@ -138,7 +138,7 @@ public sealed class DrillTests
     {
         var played = new PlayedMock();
         played.Skip(4);
-        played.Add([MockAgenda.Ask(4, 1), new(MockRole.Interviewer, MockEventKind.Answered, "4.1")]);
+        played.Add([MockAgenda.Ask(4, 1), new PromptAnswered(new MockPlace(4, 1))]);
         return played;
     }
 }

@@ -33,7 +33,7 @@ internal sealed class PlayedMock
     public static string[] ReadLines(string file) =>
         File.ReadAllLines(Path.Combine(Repository.Root, "tests", "Interview.Mocks.Tests", "Transcripts", file));
 
-    public void Say(string words) => Add([new(MockRole.Candidate, MockEventKind.Said, words)]);
+    public void Say(string words) => Add([new MessageSent(MockRole.Candidate, words)]);
 
     /// <summary>Chooses the fix that starts with some words.</summary>
     public void Choose(string start)
@@ -60,11 +60,11 @@ internal sealed class PlayedMock
         }));
     }
 
-    public void Add(IEnumerable<NewMockEvent> events)
+    public void Add(IEnumerable<MockEvent> events)
     {
         var first = Session.Events.Length + 1;
-        var added = events.Select(
-            (next, index) => new MockEvent(first + index, Start + Now, next.By, next.Kind, next.Text));
-        Session = Session with { Events = [.. Session.Events, .. added] };
+        var stored = events.Select(
+            (next, index) => MockEventFormat.Write(next with { Number = first + index, At = Start + Now }));
+        Session = Session with { Events = [.. Session.Events, .. stored.Select(MockEventFormat.Parse)] };
     }
 }

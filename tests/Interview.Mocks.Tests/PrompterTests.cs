@@ -69,7 +69,7 @@ public sealed class PrompterTests
     [InlineData("So 75 writes/s and 450k reads/s", "How many links are created in a second")]
     public void A_point_that_the_candidate_has_typed_is_not_asked_about(string message, string question)
     {
-        Note([.. MockAgenda.BeginStage(1), new(MockRole.Candidate, MockEventKind.Said, message)]);
+        Note([.. MockAgenda.BeginStage(1), new MessageSent(MockRole.Candidate, message)]);
 
         Assert.StartsWith(question, Next.Words, StringComparison.Ordinal);
     }
@@ -95,18 +95,18 @@ public sealed class PrompterTests
 
         _session = _session with { Match = Guid.NewGuid() };
 
-        Assert.Equal(
-            ["0.0 missed", "0.2 missed", ""], InterviewerPrompter.Finish(MockState).Select(other => other.Text));
+        var stored = InterviewerPrompter.Finish(MockState).Select(MockEventFormat.Write);
+        Assert.Equal(["0.0 missed", "0.2 missed", ""], stored.Select(other => other.Text));
     }
 
     private static MockSession Session(string mock, InterviewLevel level) => new(
         Guid.NewGuid(), mock, level, 45, MockRole.Interviewer, "key", HasPartner: true, null, Start, null,
-        [.. MockAgenda.StartEvents.Select((one, number) => new MockEvent(number, Start, one.By, one.Kind, one.Text))]);
+        [.. MockAgenda.StartEvents.Select((one, number) => one with { Number = number, At = Start })]);
 
-    private void MarkMet(string point) => Note([new(MockRole.Interviewer, MockEventKind.Marked, $"{point} met")]);
+    private void MarkMet(string point) => Note([new PointGraded(MockRole.Interviewer, MockPlace.Read(point)!, true)]);
 
-    private void Note(NewMockEvent[] events) => _session = events.Aggregate(_session, (session, one) => session with
+    private void Note(MockEvent[] events) => _session = events.Aggregate(_session, (session, one) => session with
     {
-        Events = session.Events.Add(new(session.Events.Length, Start.AddMinutes(_minute), one.By, one.Kind, one.Text)),
+        Events = session.Events.Add(one with { Number = session.Events.Length, At = Start.AddMinutes(_minute) }),
     });
 }

@@ -21,22 +21,21 @@ public sealed class MockDocuments(
     /// <returns>
     /// The document's current text, which differs from the given text after a conflicting edit.
     /// </returns>
-    public async Task<MockCommandResult<DocumentText>> Write(
+    public async Task<Result<DocumentText>> Write(
         Guid user, Guid id, MockDocument paper, string text, int? basedOn, CancellationToken cancel = default)
     {
         if (text.Length > MaxLength)
         {
-            return new(MockOutcome.DocumentTooLong);
+            return new MockRefusal.DocumentTooLong(MaxLength);
         }
 
         // Read the time before the transaction, so that waiting for the database doesn't make a save late.
         var now = time.GetNow();
-        return await transactions.Run<MockCommandResult<DocumentText>>(async db =>
+        return await transactions.Run<Result<DocumentText>>(async db =>
         {
-            var access = await LockForWriting(db, user, id, paper);
-            if (access != MockOutcome.Succeeded)
+            if (await LockForWriting(db, user, id, paper) is Refusal refusal)
             {
-                return new(access);
+                return refusal;
             }
 
             var before = await MockDocumentStore.FindLatest(db, id, paper, now);
@@ -45,7 +44,7 @@ public sealed class MockDocuments(
                 var isConflict = basedOn is not null && basedOn != before.Number;
                 if (before.Text == text || isConflict)
                 {
-                    return new(MockOutcome.Succeeded, new DocumentText(before.Text, before.Number));
+                    return new DocumentText(before.Text, before.Number);
                 }
 
                 await DocumentVersions.SaveIfSignificant(db, before, text);
@@ -75,27 +74,26 @@ public sealed class MockDocuments(
 
     /// <summary>Restores an earlier version of a document, and saves the current text as a version.</summary>
     /// <returns>The restored text.</returns>
-    public Task<MockCommandResult<DocumentText>> Restore(
+    public Task<Result<DocumentText>> Restore(
         Guid user, Guid id, MockDocument paper, int version, CancellationToken cancel = default) =>
-        transactions.Run<MockCommandResult<DocumentText>>(async db =>
+        transactions.Run<Result<DocumentText>>(async db =>
         {
-            var access = await LockForWriting(db, user, id, paper);
-            if (access != MockOutcome.Succeeded)
+            if (await LockForWriting(db, user, id, paper) is Refusal refusal)
             {
-                return new(access);
+                return refusal;
             }
 
             var wanted = DocumentVersions.Query(db, id, paper).Where(row => row.Number == version);
             var text = await wanted.Select(row => row.Text).SingleOrDefaultAsync();
             if (text is null)
             {
-                return new(MockOutcome.NotFound);
+                return MockRefusal.Missing;
             }
 
             var before = await MockDocumentStore.FindLatest(db, id, paper, time.GetNow());
             if (before is null)
             {
-                return new(MockOutcome.NotFound);
+                return MockRefusal.Missing;
             }
 
             await DocumentVersions.Save(db, before);
@@ -119,26 +117,26 @@ public sealed class MockDocuments(
             });
     }
 
-    private static async Task<MockCommandResult<DocumentText>> SaveDocument(
+    private static async Task<DocumentText> SaveDocument(
         InterviewDb db, Guid id, MockDocument paper, string text, DateTimeOffset now)
     {
         var lastChange = await MockSessionStore.GetLastChange(db, id);
         var saved = new DocumentText(text, lastChange + 1);
         await MockDocumentStore.Save(db, id, paper, saved, now);
         await MockSessionStore.SetLastChange(db, id, saved.Number);
-        return new(MockOutcome.Succeeded, saved);
+        return saved;
     }
 
     /// <summary>Locks the interview, and checks that the user can edit the document.</summary>
-    private static async Task<MockOutcome> LockForWriting(InterviewDb db, Guid user, Guid id, MockDocument paper)
+    private static async Task<Result<Done>> LockForWriting(InterviewDb db, Guid user, Guid id, MockDocument paper)
     {
         if (!await MockSessionStore.TryLock(db, user, id))
         {
-            return MockOutcome.NotFound;
+            return MockRefusal.Missing;
         }
 
         var isCandidate = await db.MockSessions.AnyAsync(row => row.Id == id && row.CandidateId == user);
         var role = isCandidate ? MockRole.Candidate : MockRole.Interviewer;
-        return MockRules.CanWrite(role, paper) ? MockOutcome.Succeeded : MockOutcome.WrongRole;
+        return MockRules.CanWrite(role, paper) ? new Done() : new MockRefusal.WrongRole();
     }
 }

@@ -8,21 +8,21 @@ namespace Interview.Data.Mocks;
 internal static class MockEventStore
 {
     /// <summary>Locks the interview, and appends an event.</summary>
-    public static async Task<MockOutcome> Add(
-        InterviewDb db, Guid user, Guid id, NewMockEvent next, DateTimeOffset now)
+    public static async Task<Result<Done>> Add(
+        InterviewDb db, Guid user, Guid id, MockEvent next, DateTimeOffset now)
     {
         var session = await MockSessionStore.LockAndLoad(db, user, id);
         if (session is null)
         {
-            return MockOutcome.NotFound;
+            return MockRefusal.Missing;
         }
 
         return await Append(db, session, [next], now);
     }
 
     /// <summary>Appends all events, or none if any isn't allowed. The caller must hold the lock.</summary>
-    public static async Task<MockOutcome> Append(
-        InterviewDb db, MockSession session, ImmutableArray<NewMockEvent> events, DateTimeOffset now)
+    public static async Task<Result<Done>> Append(
+        InterviewDb db, MockSession session, ImmutableArray<MockEvent> events, DateTimeOffset now)
     {
         var number = await MockSessionStore.GetLastChange(db, session.Id);
         var rows = new List<MockEventRow>();
@@ -34,22 +34,14 @@ internal static class MockEventStore
             }
 
             number++;
-            var mockEvent = new MockEvent(number, now, next.By, next.Kind, next.Text);
+            var mockEvent = next with { Number = number, At = now };
             session = session with { Events = session.Events.Add(mockEvent) };
-            rows.Add(new MockEventRow
-            {
-                SessionId = session.Id,
-                Number = number,
-                At = now,
-                By = next.By,
-                Kind = next.Kind,
-                Text = next.Text,
-            });
+            rows.Add(MockEventRow.Of(session.Id, mockEvent));
         }
 
         db.MockEvents.AddRange(rows);
         await db.SaveChangesAsync();
         await MockSessionStore.SetLastChange(db, session.Id, number);
-        return MockOutcome.Succeeded;
+        return new Done();
     }
 }

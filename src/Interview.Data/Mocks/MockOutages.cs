@@ -8,9 +8,6 @@ namespace Interview.Data.Mocks;
 /// <summary>Records an outage as a pause in the mock sessions that it interrupted.</summary>
 internal static class MockOutages
 {
-    /// <summary>The text of the events that the app adds. They don't show that anyone is in the session.</summary>
-    private const string OutageText = "outage";
-
     /// <summary>The idle time after which a session counts as abandoned.</summary>
     private static readonly TimeSpan MaxIdleTime = TimeSpan.FromHours(1);
 
@@ -54,25 +51,17 @@ internal static class MockOutages
         }
     }
 
-    private static IQueryable<MockEventRow> QueryActivity(InterviewDb db, DateTimeOffset since) =>
-        db.MockEvents.Where(row => row.At > since && !(ClockEvents.Contains(row.Kind) && row.Text == OutageText));
+    /// <summary>Leaves out the events that stand for an outage, which don't show that anyone is there.</summary>
+    private static IQueryable<MockEventRow> QueryActivity(InterviewDb db, DateTimeOffset since) => db.MockEvents.Where(
+        row => row.At > since && !(ClockEvents.Contains(row.Kind) && row.Text == MockEventFormat.OutageText));
 
     private static async Task AddPause(InterviewDb db, Guid session, DateTimeOffset start, DateTimeOffset end)
     {
         var number = await MockSessionStore.GetLastChange(db, session);
-        db.MockEvents.Add(CreateEvent(session, number + 1, MockEventKind.Paused, start));
-        db.MockEvents.Add(CreateEvent(session, number + 2, MockEventKind.Resumed, end));
+        var paused = new ClockPaused(PauseReason.Outage) { Number = number + 1, At = start };
+        var resumed = new ClockResumed(IsAfterOutage: true) { Number = number + 2, At = end };
+        db.MockEvents.AddRange(MockEventRow.Of(session, paused), MockEventRow.Of(session, resumed));
         await db.SaveChangesAsync();
         await MockSessionStore.SetLastChange(db, session, number + 2);
     }
-
-    private static MockEventRow CreateEvent(Guid session, int number, MockEventKind kind, DateTimeOffset at) => new()
-    {
-        SessionId = session,
-        Number = number,
-        At = at,
-        By = MockRole.Interviewer,
-        Kind = kind,
-        Text = OutageText,
-    };
 }

@@ -1,5 +1,3 @@
-using System.Globalization;
-using Interview.Data.Partners;
 using Interview.Mocks.Sessions;
 
 namespace Interview.Data.Mocks;
@@ -23,37 +21,31 @@ internal static class MockRules
     /// <summary>The stage of a timed exercise in which the candidate writes the code.</summary>
     private const int CodingStage = 0;
 
-    /// <summary>Starts the remark that the app adds when the candidate runs their drawing.</summary>
-    private const string DesignRunCue = "DesignRun:";
-
-    /// <summary>Starts the text of a review event that holds an AI's critique.</summary>
-    private const string ModelReviewTag = "model ";
-
     /// <summary>Returns the reason why an event can't be added to the session, or null if it can.</summary>
-    public static MockOutcome? FindRefusal(MockSession session, NewMockEvent next)
+    public static MockRefusal? FindRefusal(MockSession session, MockEvent next)
     {
         if (session.Events.Length >= MaxEvents)
         {
-            return MockOutcome.TooManyEvents;
+            return new MockRefusal.TooManyEvents();
         }
 
         if (!HasValidText(next))
         {
-            return MockOutcome.InvalidText;
+            return new MockRefusal.InvalidText(MaxMessageLength);
         }
 
-        if (session.FrozenReport is not null && next.Kind != MockEventKind.Swapped)
+        if (session.FrozenReport is not null && next is not RolesSwapped)
         {
-            return MockOutcome.Ended;
+            return new MockRefusal.Ended();
         }
 
         if (!IsAllowedNow(session, next))
         {
-            var canFollowEnd = next.Kind is MockEventKind.Marked or MockEventKind.Reviewed or MockEventKind.Swapped;
-            return session.IsEnded && !canFollowEnd ? MockOutcome.Ended : MockOutcome.WrongState;
+            var canFollowEnd = next is PointGraded or ResultRecorded or CritiqueAdded or RolesSwapped;
+            return session.IsEnded && !canFollowEnd ? new MockRefusal.Ended() : new MockRefusal.WrongState();
         }
 
-        return IsAllowedForRole(session, next) ? null : MockOutcome.WrongRole;
+        return IsAllowedForRole(session, next) ? null : new MockRefusal.WrongRole();
     }
 
     /// <summary>Determines whether a role can edit a document. Interviewers edit only their private notes.</summary>
@@ -73,85 +65,79 @@ internal static class MockRules
 
     /// <summary>Determines whether the viewer can see an event. A partner's grades are revealed at the end.</summary>
     public static bool CanSee(MockSession session, MockEvent mockEvent) =>
-        mockEvent.Kind != MockEventKind.Marked
+        mockEvent is not (PointGraded or UnreadableEvent { Kind: MockEventKind.Marked })
         || mockEvent.By == session.Role
         || session.IsEnded;
 
-    private static bool HasValidText(NewMockEvent next) => next.Kind switch
+    /// <summary>Determines whether an event's stored text is within its limit, and can be read again.</summary>
+    private static bool HasValidText(MockEvent next)
     {
-        MockEventKind.Started => next.Text is "" or MockSession.GradingVersion,
-        MockEventKind.Said => next.Text.Length <= MaxMessageLength && !string.IsNullOrWhiteSpace(next.Text),
-        MockEventKind.Remarked => next.Text.Length is > 0 and <= MaxMessageLength + MaxNameLength,
-        MockEventKind.Stage => int.TryParse(next.Text, NumberStyles.None, CultureInfo.InvariantCulture, out _),
-        MockEventKind.Asked or MockEventKind.Answered => MockPlace.Read(next.Text) is not null,
-        MockEventKind.Predicted => next.Text.Length <= MaxMessageLength + MaxPositionLength && HasPosition(next.Text),
-        MockEventKind.Marked or MockEventKind.Repaired => next.Text.Length <= MaxNameLength && HasPosition(next.Text),
-        MockEventKind.Swapped => Guid.TryParse(next.Text, out _),
-        MockEventKind.Paused => next.Text is "" or MatchSessions.AbsenceText,
-        MockEventKind.Claimed => next.Text.Length is > 0 and <= MaxNameLength,
-        MockEventKind.Judged or MockEventKind.Reviewed or MockEventKind.Planned or MockEventKind.Step =>
-            next.Text.Length is > 0 and <= MaxDocumentLength,
-        _ => next.Text.Length == 0,
-    };
+        var stored = MockEventFormat.Write(next);
+        var length = stored.Text.Length;
+        return MockEventFormat.Parse(stored) switch
+        {
+            MockStarted started => started.GradingVersion is "" or MockSession.GradingVersion,
+            ClockPaused or ClockResumed or MockEnded or StageStarted or RolesSwapped => true,
+            PromptAsked or PromptAnswered => true,
+            MessageSent message => length <= MaxMessageLength && !string.IsNullOrWhiteSpace(message.Text),
+            RemarkMade or DrawingRan => length <= MaxMessageLength + MaxNameLength,
+            RunPredicted => length <= MaxMessageLength + MaxPositionLength,
+            PointGraded or FixChosen or ClaimTested => length <= MaxNameLength,
+            CodeJudged or ResultRecorded or CritiqueAdded or StepsPlanned or StepRecorded =>
+                length <= MaxDocumentLength,
+            UnreadableEvent => false,
+        };
+    }
 
-    /// <summary>Determines whether text consists of a <see cref="MockPlace"/>, a space, and more text.</summary>
-    private static bool HasPosition(string text) =>
-        text.Split(' ', 2) is [var place, var rest]
-        && MockPlace.Read(place) is not null
-        && !string.IsNullOrWhiteSpace(rest);
-
-    private static bool IsAllowedNow(MockSession session, NewMockEvent next) => next.Kind switch
+    private static bool IsAllowedNow(MockSession session, MockEvent next)
     {
-        MockEventKind.Started => !session.IsStarted && (session.IsAlone || session.HasPartner),
-        MockEventKind.Marked => session.IsStarted && !session.HasSteps,
-        MockEventKind.Reviewed when next.Text.StartsWith(ModelReviewTag, StringComparison.Ordinal) =>
-            session is { IsEnded: true, Role: MockRole.Candidate },
-        MockEventKind.Reviewed => session is { IsAlone: true, IsEnded: true },
-        MockEventKind.Swapped =>
-            session is { IsEnded: true, HasPartner: true, NextSession: null, Match: null },
+        var isUnderWay = session is { IsStarted: true, IsEnded: false };
+        return next switch
+        {
+            MockStarted => !session.IsStarted && (session.IsAlone || session.HasPartner),
+            ClockPaused => isUnderWay && !session.IsPaused,
+            ClockResumed => isUnderWay && session.IsPaused,
+            MockEnded or StageStarted or PromptAsked or PromptAnswered or RemarkMade => isUnderWay,
+            RunPredicted or ClaimTested or DrawingRan => isUnderWay,
 
-        MockEventKind.Planned => session is { IsAlone: true, IsStarted: true, IsEnded: false, HasSteps: false },
+            // Matched strangers can greet each other before the session starts.
+            MessageSent => isUnderWay || session is { Match: not null, IsStarted: false },
+            FixChosen fix => isUnderWay && session.WasAnswered(fix.Place),
+            CodeJudged => isUnderWay
+                && session.Stage == CodingStage
+                && session.Events.OfType<CodeJudged>().Count() < TimedExercises.MaxAttempts,
+            PointGraded => session.IsStarted && !session.HasSteps,
+            CritiqueAdded => session is { IsEnded: true, Role: MockRole.Candidate },
+            ResultRecorded => session is { IsAlone: true, IsEnded: true },
+            RolesSwapped => session is { IsEnded: true, HasPartner: true, NextSession: null, Match: null },
+            StepsPlanned => isUnderWay && session is { IsAlone: true, HasSteps: false },
 
-        // Misses are redone after the end.
-        MockEventKind.Step => session.HasSteps,
-
-        // Matched strangers can greet each other before the session starts.
-        MockEventKind.Said when session is { Match: not null, IsStarted: false } => true,
-        _ => session.IsStarted && !session.IsEnded && IsAllowedDuringSession(session, next),
-    };
-
-    private static bool IsAllowedDuringSession(MockSession session, NewMockEvent next) => next.Kind switch
-    {
-        MockEventKind.Judged => session.Stage == CodingStage
-            && session.Events.Count(mockEvent => mockEvent.Kind == MockEventKind.Judged) < TimedExercises.MaxAttempts,
-        MockEventKind.Paused => !session.IsPaused,
-        MockEventKind.Resumed => session.IsPaused,
-        MockEventKind.Repaired => session.Has(MockEventKind.Answered, MockPlace.Read(next.Text.Split(' ')[0])!),
-        _ => true,
-    };
+            // Misses are redone after the end.
+            StepRecorded => session.HasSteps,
+            UnreadableEvent => false,
+        };
+    }
 
     /// <summary>
     /// Determines whether the sender's role may add an event. The interviewer controls the clock and the questions; a
     /// solo candidate controls both. Either participant can end the session, because the other may have left.
     /// </summary>
-    private static bool IsAllowedForRole(MockSession session, NewMockEvent next)
+    private static bool IsAllowedForRole(MockSession session, MockEvent next)
     {
-        var requiredRole = next.Kind switch
+        var requiredRole = next switch
         {
-            MockEventKind.Said or MockEventKind.Marked or MockEventKind.Ended or MockEventKind.Swapped => next.By,
-            MockEventKind.Reviewed or MockEventKind.Step => next.By,
-            MockEventKind.Predicted or MockEventKind.Claimed or MockEventKind.Repaired or MockEventKind.Judged =>
-                MockRole.Candidate,
-            _ => MockRole.Interviewer,
+            MessageSent or PointGraded or MockEnded or RolesSwapped or UnreadableEvent => next.By,
+            ResultRecorded or CritiqueAdded or StepRecorded => next.By,
+            RunPredicted or ClaimTested or FixChosen or CodeJudged => MockRole.Candidate,
+            MockStarted or ClockPaused or ClockResumed or StageStarted or StepsPlanned => MockRole.Interviewer,
+            PromptAsked or PromptAnswered or RemarkMade or DrawingRan => MockRole.Interviewer,
         };
         if (next.By != requiredRole)
         {
             return false;
         }
 
-        var isDesignRun = next.Kind == MockEventKind.Remarked
-            && next.Text.StartsWith(DesignRunCue, StringComparison.Ordinal);
-        var senderRole = isDesignRun ? MockRole.Candidate : requiredRole;
+        var senderRole = next is DrawingRan ? MockRole.Candidate : requiredRole;
         return session.IsAlone || session.Role == senderRole;
     }
 }

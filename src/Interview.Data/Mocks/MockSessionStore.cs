@@ -40,11 +40,11 @@ internal static class MockSessionStore
         }
 
         var role = row.CandidateId == user ? MockRole.Candidate : MockRole.Interviewer;
-        var events = await db.MockEvents
+        var eventRows = await db.MockEvents
             .Where(eventRow => eventRow.SessionId == row.Id)
             .OrderBy(eventRow => eventRow.Number)
-            .Select(eventRow => new MockEvent(eventRow.Number, eventRow.At, eventRow.By, eventRow.Kind, eventRow.Text))
             .ToListAsync(cancel);
+        var events = eventRows.ConvertAll(eventRow => eventRow.ToEvent());
         await RemoveDeletedSwaps(db, events, cancel);
         var session = ToSession(row, role, events);
         var snapshots = await MockSnapshots.Load(db, [row], cancel);
@@ -64,11 +64,12 @@ internal static class MockSessionStore
             join eventRow in db.MockEvents on row.Id equals eventRow.SessionId
             where row.Mock == mock && row.Id != exceptId
                 && (eventRow.Kind == MockEventKind.Answered || eventRow.Kind == MockEventKind.Ended)
-            select new { Session = row, eventRow.Text }).ToListAsync(cancel);
+            select new { Session = row, Event = eventRow }).ToListAsync(cancel);
         var snapshots = await MockSnapshots.Load(db, events.Select(row => row.Session), cancel);
-        var mockSessions = events.GroupBy(row => row.Session.Id, row => MockPlace.Read(row.Text))
-            .Select(
-                places => new OtherSession(snapshots.GetValueOrDefault(places.Key), [.. places.OfType<MockPlace>()]));
+        var mockSessions = events.GroupBy(row => row.Session.Id, row => row.Event.ToEvent())
+            .Select(session => new OtherSession(
+                snapshots.GetValueOrDefault(session.Key),
+                [.. session.OfType<PromptAnswered>().Select(answered => answered.Place)]));
         return [.. mockSessions];
     }
 
@@ -111,9 +112,9 @@ internal static class MockSessionStore
     /// <summary>A swap whose session was deleted doesn't count, so the participants can swap again.</summary>
     private static async Task RemoveDeletedSwaps(InterviewDb db, List<MockEvent> events, CancellationToken cancel)
     {
-        foreach (var swap in events.FindAll(mockEvent => mockEvent.Kind == MockEventKind.Swapped))
+        foreach (var swap in events.OfType<RolesSwapped>().ToList())
         {
-            var next = Guid.Parse(swap.Text);
+            var next = swap.NextSession;
             if (!await db.MockSessions.AnyAsync(row => row.Id == next, cancel))
             {
                 events.Remove(swap);

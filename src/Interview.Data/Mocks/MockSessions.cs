@@ -7,6 +7,7 @@ using Interview.Data.Live;
 using Interview.Data.Model;
 using Interview.Data.Writing;
 using Interview.Mocks.Sessions;
+using Interview.Mocks.Solo;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;
 
@@ -96,25 +97,52 @@ public sealed class MockSessions(
     /// <param name="id">The interview.</param>
     /// <param name="next">Returns the events to add, if any, given the interview's current state.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    /// <returns>The outcome. If any event is refused, none is added.</returns>
-    public async Task<MockOutcome> Add(
-        Guid user, Guid id, Func<MockSession, IEnumerable<NewMockEvent>> next, CancellationToken cancel = default)
+    /// <returns>A refusal if any event isn't allowed. Then none is added.</returns>
+    public async Task<Result<Done>> Add(
+        Guid user, Guid id, Func<MockSession, IEnumerable<MockEvent>> next, CancellationToken cancel = default)
     {
         while (await Find(user, id, cancel) is { } session)
         {
-            ImmutableArray<NewMockEvent> events = [.. next(session)];
+            ImmutableArray<MockEvent> events = [.. next(session)];
             if (events.IsEmpty)
             {
-                return MockOutcome.Succeeded;
+                return new Done();
             }
 
-            if (await AddIfUnchanged(user, session, events, cancel) is { } outcome)
+            var isAdded = await AddIfUnchanged(user, session, events, cancel);
+            if (isAdded is Refusal refusal)
             {
-                return outcome;
+                return refusal;
+            }
+
+            if (isAdded is true)
+            {
+                return new Done();
             }
         }
 
-        return MockOutcome.NotFound;
+        return MockRefusal.Missing;
+    }
+
+    /// <summary>Adds the events for a button of a solo mock's step.</summary>
+    /// <param name="id">The interview.</param>
+    /// <param name="createHandler">Returns the button's handler, given the interview's current state.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
+    public async Task<Result<Done>> ExecuteStep(
+        Guid user, Guid id, Func<MockSession, StepHandler> createHandler, CancellationToken cancel = default)
+    {
+        StepHandler? handler = null;
+        var added = await Add(user, id, session =>
+        {
+            handler = createHandler(session);
+            return handler.Handle();
+        }, cancel);
+        if (handler?.Refusal is { } reason)
+        {
+            return new MockRefusal.StepRefused(reason);
+        }
+
+        return added;
     }
 
     /// <summary>Streams an interview's change numbers, starting with the current one.</summary>
@@ -140,35 +168,34 @@ public sealed class MockSessions(
     /// <summary>Creates a second session with the participants' roles swapped and another mock interview.</summary>
     /// <remarks>The partner's seat stays open for <see cref="MockInvitations.JoinNextSession"/>.</remarks>
     /// <returns>The new session's ID, which is also recorded in the first session.</returns>
-    public async Task<MockCommandResult<Guid?>> Swap(
+    public async Task<Result<Guid>> Swap(
         Guid user, Guid id, string mock, CancellationToken cancel = default)
     {
         var now = time.GetNow();
-        return await transactions.Run<MockCommandResult<Guid?>>(async db =>
+        return await transactions.Run<Result<Guid>>(async db =>
         {
             var session = await MockSessionStore.LockAndLoad(db, user, id);
             if (session is null)
             {
-                return new(MockOutcome.NotFound);
+                return MockRefusal.Missing;
             }
 
             if (!session.HasPartner)
             {
-                return new(MockOutcome.NoPartner);
+                return new MockRefusal.NoPartner();
             }
 
             var before = await db.MockSessions.SingleAsync(row => row.Id == id);
             var row = CreateSwappedSession(before, session.Role, mock, now);
-            var swapped = new NewMockEvent(session.Role, MockEventKind.Swapped, $"{row.Id}");
-            var outcome = await MockEventStore.Append(db, session, [swapped], now);
-            if (outcome != MockOutcome.Succeeded)
+            var added = await MockEventStore.Append(db, session, [new RolesSwapped(session.Role, row.Id)], now);
+            if (added is Refusal refusal)
             {
-                return new(outcome);
+                return refusal;
             }
 
             db.MockSessions.Add(row);
             await db.SaveChangesAsync();
-            return new(MockOutcome.Succeeded, row.Id);
+            return row.Id;
         }, cancel);
     }
 
@@ -176,9 +203,9 @@ public sealed class MockSessions(
     /// Deletes an interview for both participants. The candidate can do this, or the interviewer if there's no
     /// candidate. A matched session must have ended.
     /// </summary>
-    /// <returns><see cref="MockOutcome.NotFound"/> unless it's an interview that the user can delete.</returns>
-    public Task<MockOutcome> Delete(Guid user, Guid id, CancellationToken cancel = default) =>
-        transactions.Run(async db =>
+    /// <returns><see cref="Refusal.NotFound"/> unless it's an interview that the user can delete.</returns>
+    public Task<Result<Done>> Delete(Guid user, Guid id, CancellationToken cancel = default) =>
+        transactions.Run<Result<Done>>(async db =>
         {
             var sessionQuery = MockSeats.QueryForUser(db, user).Where(row => row.Id == id);
             var unmatchedOrEnded = sessionQuery.Where(row => row.MatchId == null
@@ -188,13 +215,13 @@ public sealed class MockSessions(
             var wasDeleted = await LearnerMocks.TryDelete(db, deletable);
             if (!wasDeleted)
             {
-                return MockOutcome.NotFound;
+                return MockRefusal.Missing;
             }
 
             await DeletionLog.Add(db, DeletionKind.MockInterview, id, time.GetNow());
             await db.PublishChange(id);
             await MockSeats.NotifyRooms(db, QueryPreviousSession(db, user, id));
-            return MockOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     private static MockSessionRow CreateSwappedSession(
@@ -213,39 +240,39 @@ public sealed class MockSessions(
     /// <summary>Queries the user's session in which a swap created this one, if there is one.</summary>
     private static IQueryable<MockSessionRow> QueryPreviousSession(InterviewDb db, Guid user, Guid id)
     {
-        var text = $"{id}";
+        var text = MockEventFormat.Write(new RolesSwapped(MockRole.Candidate, id)).Text;
         return MockSeats.QueryForUser(db, user).Where(row => db.MockEvents.Any(eventRow =>
             eventRow.SessionId == row.Id && eventRow.Kind == MockEventKind.Swapped && eventRow.Text == text));
     }
 
-    /// <summary>Adds the events, or returns null if the interview has changed since they were computed.</summary>
-    private Task<MockOutcome?> AddIfUnchanged(
-        Guid user, MockSession expected, ImmutableArray<NewMockEvent> events, CancellationToken cancel)
+    /// <summary>Adds the events, or returns false if the interview has changed since they were computed.</summary>
+    private Task<Result<bool>> AddIfUnchanged(
+        Guid user, MockSession expected, ImmutableArray<MockEvent> events, CancellationToken cancel)
     {
         var now = time.GetNow();
         var id = expected.Id;
-        var startsSession = events.Any(next => next.Kind == MockEventKind.Started);
+        var startsSession = events.Any(next => next is MockStarted);
         var snapshot = startsSession ? bank.CreateSnapshot(expected.Mock) : null;
-        return transactions.Run<MockOutcome?>(async db =>
+        return transactions.Run<Result<bool>>(async db =>
         {
             var session = await MockSessionStore.LockAndLoad(db, user, id);
             if (session is null)
             {
-                return MockOutcome.NotFound;
+                return MockRefusal.Missing;
             }
 
             if (session.Events.Length != expected.Events.Length)
             {
-                return null;
+                return false;
             }
 
-            var outcome = await MockEventStore.Append(db, session, events, now);
-            if (outcome == MockOutcome.Succeeded && snapshot is not null)
+            var added = await MockEventStore.Append(db, session, events, now);
+            if (added is Done && snapshot is not null)
             {
                 await MockSnapshots.Save(db, db.MockSessions.Where(row => row.Id == id), session.Mock, snapshot);
             }
 
-            return outcome;
+            return added.Map(_ => true);
         }, cancel);
     }
 

@@ -8,9 +8,6 @@ namespace Interview.Data.Mocks;
 /// <summary>Lists a user's mock interviews and their grades.</summary>
 public sealed class MockSummaries(IDbContextFactory<InterviewDb> contexts)
 {
-    /// <summary>Starts the text of a review event that holds a session's result.</summary>
-    private const string ResultTag = "result ";
-
     /// <summary>Lists summaries of a user's interviews, newest first.</summary>
     public async Task<ImmutableArray<MockSummary>> ListForUser(Guid? user, CancellationToken cancel = default)
     {
@@ -65,11 +62,9 @@ public sealed class MockSummaries(IDbContextFactory<InterviewDb> contexts)
         var grades = await finishedSessions
             .Join(db.MockEvents, row => row.Id, eventRow => eventRow.SessionId, (_, eventRow) => eventRow)
             .Where(eventRow => eventRow.Kind == MockEventKind.Marked
-                || (eventRow.Kind == MockEventKind.Reviewed && eventRow.Text.StartsWith(ResultTag)))
+                || (eventRow.Kind == MockEventKind.Reviewed && eventRow.Text.StartsWith(MockEventFormat.ResultPrefix)))
             .OrderBy(eventRow => eventRow.Number)
             .ToListAsync(cancel);
-        return grades.ToLookup(
-            eventRow => eventRow.SessionId,
-            eventRow => new MockEvent(eventRow.Number, eventRow.At, eventRow.By, eventRow.Kind, eventRow.Text));
+        return grades.ToLookup(eventRow => eventRow.SessionId, eventRow => eventRow.ToEvent());
     }
 }

@@ -60,11 +60,10 @@ public sealed class TimedExercises(
             return "The judge is busy. Try again in a moment.";
         }
 
-        var judged = new NewMockEvent(MockRole.Candidate, MockEventKind.Judged, attempt.ToJson());
-        await attempts.Record(user, exercise, code, attempt.Verdict, cancel);
-        var outcome = await sessions.Add(
-            user, id, current => IsSameAsLastAttempt(current, code) ? [] : [judged], cancel);
-        return outcome == MockOutcome.Succeeded ? null : Closed;
+        await attempts.Record(user, exercise, code, attempt.Verdict.ToVerdict(), cancel);
+        var added = await sessions.Add(
+            user, id, current => IsSameAsLastAttempt(current, code) ? [] : [new CodeJudged(attempt)], cancel);
+        return added is Done ? null : Closed;
     }
 
     /// <summary>Returns the IDs of a user's timed exercises that have a passing attempt.</summary>
@@ -75,21 +74,23 @@ public sealed class TimedExercises(
         return await MockSeats.QueryForUser(db, user)
             .Where(row => db.MockEvents.Any(eventRow => eventRow.SessionId == row.Id
                 && eventRow.Kind == MockEventKind.Judged
-                && eventRow.Text.StartsWith(CodingAttempt.PassedPrefix)))
+                && eventRow.Text.StartsWith(MockEventFormat.PassedPrefix)))
             .Select(row => row.Id)
             .ToHashSetAsync(cancel);
     }
 
-    private static bool AcceptsAttempts(MockSession session) =>
-        MockRules.FindRefusal(session, new NewMockEvent(MockRole.Candidate, MockEventKind.Judged, "{}")) is null;
+    private static bool AcceptsAttempts(MockSession session)
+    {
+        var blank = new CodingAttempt(AttemptVerdict.Unknown, "", "", Line: null, Run: [], Mistake: null);
+        return MockRules.FindRefusal(session, new CodeJudged(blank)) is null;
+    }
 
     private static bool IsSameAsLastAttempt(MockSession session, string code) =>
-        session.Events.LastOrDefault(mockEvent => mockEvent.Kind == MockEventKind.Judged) is { } last
-        && CodingAttempt.Read(last).Code == code;
+        session.Events.OfType<CodeJudged>().LastOrDefault()?.Attempt.Code == code;
 
     private static CodingAttempt Judge(CodeQuestion exercise, string code, CancellationToken cancel)
     {
         var judgment = exercise.Judge(code, cancel);
-        return CodingAttempt.Of(code, judgment, exercise.GetMistake(judgment, cancel)?.Title);
+        return CodingAttempts.Create(code, judgment, exercise.GetMistake(judgment, cancel)?.Title);
     }
 }

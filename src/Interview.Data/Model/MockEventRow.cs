@@ -16,4 +16,20 @@ internal sealed class MockEventRow
     public required MockEventKind Kind { get; init; }
 
     public required string Text { get; init; }
+
+    public static MockEventRow Of(Guid session, MockEvent mockEvent)
+    {
+        var stored = MockEventFormat.Write(mockEvent);
+        return new MockEventRow
+        {
+            SessionId = session,
+            Number = stored.Number,
+            At = stored.At,
+            By = stored.By,
+            Kind = stored.Kind,
+            Text = stored.Text,
+        };
+    }
+
+    public MockEvent ToEvent() => MockEventFormat.Parse(new StoredMockEvent(Number, At, By, Kind, Text));
 }

@@ -8,14 +8,14 @@ namespace Interview.Data.Partners;
 public sealed class MatchFeedback(MatchStore store)
 {
     /// <summary>Submits a user's feedback on the session they conducted. It can be sent only once.</summary>
-    public Task<MatchOutcome> Send(
+    public Task<Result<Done>> Send(
         Guid user, Guid match, PartnerFeedback feedback, CancellationToken cancel = default) =>
         store.Update(user, match, async (context, seat) =>
         {
             var view = await MatchViewBuilder.Build(context, seat);
             if (view.SessionToRate is null)
             {
-                return MatchOutcome.FeedbackNotDue;
+                return new MatchRefusal.FeedbackNotDue();
             }
 
             if (feedback.FindRefusal() is { } refusal)
@@ -38,7 +38,7 @@ public sealed class MatchFeedback(MatchStore store)
                 seat.Match.Seats.ForEach(row => Release(context, row));
             }
 
-            return MatchOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     /// <summary>Lists the feedback revealed to a user, oldest first, with the time each was revealed.</summary>

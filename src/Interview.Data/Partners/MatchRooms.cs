@@ -9,9 +9,11 @@ public sealed class MatchRooms(MatchStore store)
     /// <summary>Admits a user to a match's room, which opens ten minutes before the start.</summary>
     /// <returns>The current session's ID, or null if the room isn't open.</returns>
     public Task<Guid?> Enter(Guid user, Guid match, CancellationToken cancel = default) =>
-        store.Update(user, match, async (context, seat) =>
+        store.Update<Guid?>(async context =>
         {
-            if (seat.Match.State != MatchState.Agreed || context.Now < seat.Match.StartsAt - Deadlines.ToPrepare)
+            var seat = await MatchStore.AdvanceToSeat(context, user, match);
+            if (seat is not { Match.State: MatchState.Agreed }
+                || context.Now < seat.Match.StartsAt - Deadlines.ToPrepare)
             {
                 return null;
             }
@@ -45,7 +47,7 @@ public sealed class MatchRooms(MatchStore store)
             }
 
             seat.IsUnaware = false;
-            return MatchOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     /// <summary>Declines a proposal, cancels a match, stops waiting for a partner, or leaves the room.</summary>
@@ -53,7 +55,7 @@ public sealed class MatchRooms(MatchStore store)
         store.Update(user, match, async (context, seat) =>
         {
             await Leave(context, seat, canMiss: true);
-            return MatchOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     /// <summary>Cancels a match whose partner is overdue to confirm, and resumes the user's search.</summary>
@@ -70,7 +72,7 @@ public sealed class MatchRooms(MatchStore store)
                 seat.Other.News = MatchEmailKind.Canceled;
             }
 
-            return MatchOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     internal static bool IsPresent(MatchSeatRow? seat, DateTimeOffset now) => now < seat?.SeenAt + Deadlines.Silence;

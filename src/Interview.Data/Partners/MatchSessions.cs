@@ -1,5 +1,6 @@
 using Interview.Data.Mocks;
 using Interview.Data.Model;
+using Interview.Mocks.Conversation;
 using Interview.Mocks.Sessions;
 using Microsoft.EntityFrameworkCore;
 
@@ -8,12 +9,8 @@ namespace Interview.Data.Partners;
 /// <summary>Manages a match's mock interviews: one for each participant who is interviewed.</summary>
 internal static class MatchSessions
 {
-    /// <summary>The text of a pause that the app makes because someone has left the room.</summary>
-    public const string AbsenceText = "away";
-
-    /// <summary>What the app says when it becomes the interviewer: a cue and its text.</summary>
-    private const string TakeoverRemark =
-        "Talk: Your partner's gone.";
+    /// <summary>What the app says when it becomes the interviewer.</summary>
+    private static readonly RemarkMade TakeoverRemark = new(new Cue(CueKind.Talk), "Your partner's gone.");
 
     /// <summary>Lists the sessions created so far for a match, in order.</summary>
     public static async Task<List<MatchSession>> ListForMatch(InterviewDb db, MatchRow match)
@@ -94,9 +91,7 @@ internal static class MatchSessions
     /// <summary>Pauses or resumes a session's clock, unless it's already in that state.</summary>
     public static Task SetClock(MatchContext context, MatchSession mockSession, Guid by, bool runs)
     {
-        var change = runs
-            ? new NewMockEvent(MockRole.Interviewer, MockEventKind.Resumed)
-            : new NewMockEvent(MockRole.Interviewer, MockEventKind.Paused, AbsenceText);
+        MockEvent change = runs ? new ClockResumed() : new ClockPaused(PauseReason.Absence);
         return MockEventStore.Add(context.Db, by, mockSession.Id, change, context.Now);
     }
 
@@ -106,9 +101,8 @@ internal static class MatchSessions
         var lastPause = await db.MockEvents
             .Where(row => row.SessionId == mockSession.Id && row.Kind == MockEventKind.Paused)
             .OrderByDescending(row => row.Number)
-            .Select(row => row.Text)
             .FirstOrDefaultAsync();
-        return lastPause == AbsenceText;
+        return lastPause?.ToEvent() is ClockPaused { Reason: PauseReason.Absence };
     }
 
     /// <summary>
@@ -138,8 +132,7 @@ internal static class MatchSessions
                 .SetProperty(row => row.MatchId, (Guid?)null));
             var candidate = mockSession.Candidate.UserId;
             await SetClock(context, mockSession, candidate, runs: mockSession.Candidate == stays);
-            var remark = new NewMockEvent(MockRole.Interviewer, MockEventKind.Remarked, TakeoverRemark);
-            await MockEventStore.Add(db, candidate, mockSession.Id, remark, context.Now);
+            await MockEventStore.Add(db, candidate, mockSession.Id, TakeoverRemark, context.Now);
         }
     }
 }

@@ -29,23 +29,31 @@ public sealed class MatchStore(
         return result;
     }, cancel);
 
-    /// <summary>
-    /// Updates a user's own seat after applying any due state changes. Returns the default if they have no seat.
-    /// </summary>
-    internal Task<T?> Update<T>(
-        Guid user, Guid match, Func<MatchContext, MatchSeatRow, Task<T>> change, CancellationToken cancel) => Update(
-        async context =>
+    /// <summary>Updates a user's own seat after applying any due state changes.</summary>
+    internal Task<Result<Done>> Update(
+        Guid user, Guid match, Func<MatchContext, MatchSeatRow, Task<Result<Done>>> change, CancellationToken cancel) =>
+        Update<Result<Done>>(async context =>
         {
-            var seat = await context.FindSeat(user, match);
+            var seat = await AdvanceToSeat(context, user, match);
             if (seat is null)
             {
-                return default;
+                return MatchRefusal.Missing;
             }
 
-            await MatchTimeouts.Advance(context, seat.Match);
             return await change(context, seat);
-        },
-        cancel);
+        }, cancel);
+
+    /// <summary>Applies a match's due state changes, and returns the user's seat, or null if they have none.</summary>
+    internal static async Task<MatchSeatRow?> AdvanceToSeat(MatchContext context, Guid user, Guid match)
+    {
+        var seat = await context.FindSeat(user, match);
+        if (seat is not null)
+        {
+            await MatchTimeouts.Advance(context, seat.Match);
+        }
+
+        return seat;
+    }
 
     /// <summary>Runs an update that has no result.</summary>
     internal Task Update(Func<MatchContext, Task> change, CancellationToken cancel) => Update<bool>(async context =>
@@ -55,7 +63,7 @@ public sealed class MatchStore(
     }, cancel);
 
     /// <summary>Updates a user's own seat with a change that needs no further queries.</summary>
-    internal Task<MatchOutcome> UpdateSeat(
-        Guid user, Guid match, Func<MatchSeatRow, MatchOutcome> change, CancellationToken cancel) =>
+    internal Task<Result<Done>> UpdateSeat(
+        Guid user, Guid match, Func<MatchSeatRow, Result<Done>> change, CancellationToken cancel) =>
         Update(user, match, (_, seat) => Task.FromResult(change(seat)), cancel);
 }

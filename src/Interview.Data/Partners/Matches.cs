@@ -41,7 +41,7 @@ public sealed class Matches(MatchStore store)
     /// <param name="designs">The available design problems, most commonly asked first.</param>
     /// <param name="isShort">Whether an instant match should use short sessions.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<MatchOutcome> Accept(
+    public Task<Result<Done>> Accept(
         Guid user,
         Guid match,
         IReadOnlyList<string> designs,
@@ -64,11 +64,11 @@ public sealed class Matches(MatchStore store)
                 seat.News = null;
             }
 
-            return seat.Match.EndedAt is null ? MatchOutcome.Succeeded : MatchOutcome.Ended;
+            return seat.Match.EndedAt is null ? new Done() : new MatchRefusal.Ended();
         }, cancel);
 
     /// <summary>Proposes another time at which both are available. The partner must accept again.</summary>
-    public Task<MatchOutcome> Reschedule(
+    public Task<Result<Done>> Reschedule(
         Guid user, Guid match, DateTimeOffset start, CancellationToken cancel = default) =>
         store.Update(user, match, async (context, seat) =>
         {
@@ -77,96 +77,96 @@ public sealed class Matches(MatchStore store)
             var slots = times.Where(time => time.Start == start).ToList();
             if (slots is not [var slot])
             {
-                return MatchOutcome.TimeUnavailable;
+                return new MatchRefusal.TimeUnavailable();
             }
 
             seat.Match.Moves++;
             var partner = both!.Value.Other;
             MatchBooking.ProposeTime(context, seat.Match, slot, wantedBy: user, isEmailed: partner.Seeker.GetsEmails);
-            return MatchOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     /// <summary>Sends the partner a predefined status message.</summary>
-    public Task<MatchOutcome> SendNote(Guid user, Guid match, PartnerNote note, CancellationToken cancel = default) =>
+    public Task<Result<Done>> SendNote(Guid user, Guid match, PartnerNote note, CancellationToken cancel = default) =>
         store.UpdateSeat(user, match, seat =>
         {
             if (seat.Match.State != MatchState.Agreed)
             {
-                return MatchOutcome.NotBooked;
+                return new MatchRefusal.NotBooked();
             }
 
             if (!Enum.IsDefined(note))
             {
-                return MatchOutcome.InvalidChoice;
+                return new MatchRefusal.InvalidChoice();
             }
 
             seat.Note = note;
-            return MatchOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     /// <summary>Sets the meeting link, or removes it if null. Allowed only when partners are colleagues.</summary>
-    public Task<MatchOutcome> SetLink(Guid user, Guid match, string? link, CancellationToken cancel = default) =>
+    public Task<Result<Done>> SetLink(Guid user, Guid match, string? link, CancellationToken cancel = default) =>
         store.Update(user, match, async (context, seat) =>
         {
             if (!context.Options.AreColleagues)
             {
-                return MatchOutcome.LinksNotAllowed;
+                return new MatchRefusal.LinksNotAllowed();
             }
 
             if (seat.Match.State != MatchState.Agreed)
             {
-                return MatchOutcome.NotBooked;
+                return new MatchRefusal.NotBooked();
             }
 
             var address = NormalizeLink(link);
             if (link is not null && address is null)
             {
-                return MatchOutcome.InvalidLink;
+                return new MatchRefusal.InvalidLink();
             }
 
             if (address?.Length > MaxLinkLength)
             {
-                return MatchOutcome.LinkTooLong;
+                return new MatchRefusal.LinkTooLong(MaxLinkLength);
             }
 
             seat.Match.Link = address;
             await MatchSessions.NotifyRooms(context.Db, seat.Match);
-            return MatchOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     /// <summary>Records a user's reason for a no-show. A connection failure clears the no-show.</summary>
-    public Task<MatchOutcome> ExplainNoShow(
+    public Task<Result<Done>> ExplainNoShow(
         Guid user, Guid match, NoShowReason excuse, CancellationToken cancel = default) =>
         store.UpdateSeat(user, match, seat =>
         {
             if (seat is not { IsKept: false, Excuse: null })
             {
-                return MatchOutcome.NothingToExplain;
+                return new MatchRefusal.NothingToExplain();
             }
 
             if (!Enum.IsDefined(excuse))
             {
-                return MatchOutcome.InvalidChoice;
+                return new MatchRefusal.InvalidChoice();
             }
 
             seat.Excuse = excuse;
             seat.IsKept = excuse == NoShowReason.Connection ? null : false;
-            return MatchOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     /// <summary>
     /// Blocks or unblocks future matches with a partner, who isn't notified. A report makes the block permanent.
     /// </summary>
-    public Task<MatchOutcome> SetBlocked(Guid user, Guid match, bool isBlocked, CancellationToken cancel = default) =>
+    public Task<Result<Done>> SetBlocked(Guid user, Guid match, bool isBlocked, CancellationToken cancel = default) =>
         store.UpdateSeat(user, match, seat =>
         {
             if (seat.Report is not null)
             {
-                return MatchOutcome.AlreadyReported;
+                return new MatchRefusal.AlreadyReported();
             }
 
             seat.IsNeverAgain = isBlocked;
-            return MatchOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     private static bool IsUrgent(MatchSummary match, DateTimeOffset now) =>

@@ -21,19 +21,19 @@ public sealed record PartnerFeedback(
     /// <summary>The interviewer's name at the time.</summary>
     public string From { get; init; } = "";
 
-    internal MatchOutcome? FindRefusal()
+    internal MatchRefusal? FindRefusal()
     {
         if (!Enum.IsDefined(Hire) || Change.Length == 0)
         {
-            return MatchOutcome.FeedbackIncomplete;
+            return new MatchRefusal.FeedbackIncomplete();
         }
 
         if (Strengths is not [var first, var second] || first == second)
         {
-            return MatchOutcome.NeedsTwoStrengths;
+            return new MatchRefusal.NeedsTwoStrengths();
         }
 
-        return Words.Length > MaxCommentLength ? MatchOutcome.CommentTooLong : null;
+        return Words.Length > MaxCommentLength ? new MatchRefusal.CommentTooLong(MaxCommentLength) : null;
     }
 
     internal static PartnerFeedback FromJson(string json) => JsonSerializer.Deserialize<PartnerFeedback>(json, Json)!;

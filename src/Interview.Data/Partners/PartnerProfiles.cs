@@ -68,20 +68,20 @@ public sealed class PartnerProfiles(MatchStore store)
         }, cancel);
 
     /// <summary>Replaces a user's available hours, ignoring any that are past or too far ahead.</summary>
-    public Task<MatchOutcome> SetAvailability(
+    public Task<Result<Done>> SetAvailability(
         Guid user, IEnumerable<DateTime> hours, string zone, CancellationToken cancel = default) =>
-        store.Update(async context =>
+        store.Update<Result<Done>>(async context =>
         {
             var timeZone = TimeZones.Find(zone);
             if (timeZone is null)
             {
-                return MatchOutcome.UnknownTimeZone;
+                return new MatchRefusal.UnknownTimeZone();
             }
 
             var own = await context.People.Find(user);
             if (own is null)
             {
-                return MatchOutcome.NotFound;
+                return MatchRefusal.Missing;
             }
 
             var localNow = TimeZoneInfo.ConvertTime(context.Now, timeZone).DateTime;
@@ -103,7 +103,7 @@ public sealed class PartnerProfiles(MatchStore store)
                 await MatchBooking.End(context, seat.Match, MatchState.Withdrawn, by: seat);
             }
 
-            return MatchOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     /// <summary>Rotates the key in a user's calendar URL. The old URL stops working.</summary>

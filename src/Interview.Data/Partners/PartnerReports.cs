@@ -12,7 +12,7 @@ public sealed class PartnerReports(MatchStore store)
     /// <summary>
     /// Reports a partner, ends the match, and blocks rematches. The partner sees only that the user left.
     /// </summary>
-    public Task<MatchOutcome> Send(
+    public Task<Result<Done>> Send(
         Guid user, Guid match, ReportReason reason, string text, CancellationToken cancel = default) =>
         store.Update(user, match, async (context, seat) =>
         {
@@ -30,7 +30,7 @@ public sealed class PartnerReports(MatchStore store)
             seat.FeedbackDueAt = null;
             await MatchRooms.Leave(context, seat, canMiss: false);
             seat.OwesInterview = false;
-            return MatchOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
     /// <summary>Lists the reports that no operator has read, oldest first.</summary>
@@ -57,32 +57,32 @@ public sealed class PartnerReports(MatchStore store)
         store.UpdateSeat(reporter, match, seat =>
         {
             seat.IsReportUnread = false;
-            return MatchOutcome.Succeeded;
+            return new Done();
         }, cancel);
 
-    private static MatchOutcome? FindRefusal(MatchSeatRow seat, ReportReason reason, string text)
+    private static MatchRefusal? FindRefusal(MatchSeatRow seat, ReportReason reason, string text)
     {
         if (seat.Report is not null)
         {
-            return MatchOutcome.AlreadyReported;
+            return new MatchRefusal.AlreadyReported();
         }
 
         if (seat.Other is null)
         {
-            return MatchOutcome.PartnerDeleted;
+            return new MatchRefusal.PartnerDeleted();
         }
 
         if (!seat.Match.WasAgreed)
         {
-            return MatchOutcome.NotBooked;
+            return new MatchRefusal.NotBooked();
         }
 
         if (!Enum.IsDefined(reason))
         {
-            return MatchOutcome.InvalidChoice;
+            return new MatchRefusal.InvalidChoice();
         }
 
-        return text.Length > MaxTextLength ? MatchOutcome.ReportTooLong : null;
+        return text.Length > MaxTextLength ? new MatchRefusal.ReportTooLong(MaxTextLength) : null;
     }
 }
 

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Interview.Mocks.Sessions;
 
 namespace Interview.Mocks.Conversation;
 
@@ -30,24 +29,4 @@ public sealed record Cue(CueKind Move, string About = "")
 
     /// <summary>Whether the line leaves a pending question open.</summary>
     public bool IsAside => Move <= LastAside;
-
-    /// <summary>Reads the text of a <see cref="MockEventKind.Remarked"/>. An unknown cue is plain talk.</summary>
-    public static (Cue Cue, string Words) Parse(string text)
-    {
-        var parts = text.Split(' ', 2);
-        var fields = parts[0].Split(':');
-        var words = parts.ElementAtOrDefault(1) ?? "";
-
-        var move = Enum.TryParse<CueKind>(fields[0], out var kind) ? kind : CueKind.Talk;
-        var about = Uri.UnescapeDataString(fields.ElementAtOrDefault(1) ?? "");
-        return (new Cue(move, about), words);
-    }
-
-    /// <summary>Creates the interviewer's event for this cue, with optional text.</summary>
-    internal NewMockEvent Say(string words = "")
-    {
-        var header = $"{Move}:{Uri.EscapeDataString(About)}";
-
-        return new NewMockEvent(MockRole.Interviewer, MockEventKind.Remarked, $"{header} {words}".TrimEnd());
-    }
 }

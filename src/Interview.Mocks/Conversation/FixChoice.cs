@@ -1,19 +1,16 @@
-using System.Globalization;
 using Interview.Mocks.Runs;
 using Interview.Mocks.Sessions;
 using Interview.Questions.Scripts;
 
 namespace Interview.Mocks.Conversation;
 
-/// <summary>A fix that the candidate chose, stored as a <see cref="MockEventKind.Repaired"/> event.</summary>
+/// <summary>A fix that the candidate chose, as a <see cref="FixChosen"/> event records it.</summary>
 /// <param name="Drill">The drill's index.</param>
 /// <param name="Option">The fix, or null for "None of these".</param>
 /// <param name="OriginalRun">The drill's run, without the fix.</param>
 public sealed record FixChoice(int Drill, FixOption? Option, string OriginalRun)
 {
     internal const string NoneLabel = "None of these";
-
-    private const string Tag = "option";
 
     public string Text => Option?.Text ?? NoneLabel;
 
@@ -30,39 +27,23 @@ public sealed record FixChoice(int Drill, FixOption? Option, string OriginalRun)
         { Holds: false } => "That doesn't fix it. I haven't run it.",
     };
 
-    internal static NewMockEvent CreateEvent(MockPlace place, int option) =>
-        new(MockRole.Candidate, MockEventKind.Repaired, FormattableString.Invariant($"{place} {Tag} {option}"));
-
-    public static FixChoice? Parse(MockScript script, MockEvent mockEvent)
+    /// <summary>Looks up the fix that was chosen, or returns null if the script has no such drill.</summary>
+    public static FixChoice? Find(MockScript script, FixChosen chosen)
     {
-        if (mockEvent.Kind != MockEventKind.Repaired)
+        var drill = script.Drills.ElementAtOrDefault(chosen.Place.Number);
+        if (drill is null)
         {
             return null;
         }
 
-        if (mockEvent.Text.Split(' ') is not [var position, Tag, var option])
-        {
-            return null;
-        }
-
-        if (MockPlace.Read(position) is not { } place)
-        {
-            return null;
-        }
-
-        var drill = script.Drills.ElementAtOrDefault(place.Number);
-        if (drill is null || !int.TryParse(option, CultureInfo.InvariantCulture, out var index))
-        {
-            return null;
-        }
-
-        return new(place.Number, drill.Options.ElementAtOrDefault(index), drill.Run);
+        return new(chosen.Place.Number, drill.Options.ElementAtOrDefault(chosen.Option), drill.Run);
     }
 
     /// <summary>Lists the choices in order. Only the first one counts.</summary>
     public static IReadOnlyList<FixChoice> ListForDrill(MockState state, int drill) =>
     [
-        .. state.Session.Events.Select(mockEvent => Parse(state.Script, mockEvent))
+        .. state.Session.Events.OfType<FixChosen>()
+            .Select(chosen => Find(state.Script, chosen))
             .OfType<FixChoice>()
             .Where(choice => choice.Drill == drill),
     ];

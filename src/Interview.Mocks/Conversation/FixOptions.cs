@@ -22,7 +22,7 @@ public sealed record FixOptions(MockPlace Place, ImmutableArray<string> Labels, 
         var tried = FixChoice.ListForDrill(state, cue.Number).Select(choice => choice.Text).ToList();
         var untried = drill.Options.Select(fix => fix.Text).Except(tried, StringComparer.Ordinal);
         var labels = Shuffle(state.Session.Id, untried);
-        if (labels.IsEmpty || !state.Session.Has(MockEventKind.Answered, place))
+        if (labels.IsEmpty || !state.Session.WasAnswered(place))
         {
             return null;
         }
@@ -32,7 +32,7 @@ public sealed record FixOptions(MockPlace Place, ImmutableArray<string> Labels, 
     }
 
     /// <summary>Records a choice. An option that's no longer offered, as in a stale tab, is ignored.</summary>
-    public static NewMockEvent[] Choose(MockState state, MockPlace place, string label)
+    public static MockEvent[] Choose(MockState state, MockPlace place, string label)
     {
         var options = Find(state);
         if (options?.Place != place || !options.Labels.Contains(label, StringComparer.Ordinal))
@@ -41,7 +41,7 @@ public sealed record FixOptions(MockPlace Place, ImmutableArray<string> Labels, 
         }
 
         var fixes = state.Script.Drills[place.Number].Options.ToList();
-        return [FixChoice.CreateEvent(place, fixes.FindIndex(fix => fix.Text == label))];
+        return [new FixChosen(place, fixes.FindIndex(fix => fix.Text == label))];
     }
 
     public static ImmutableArray<string> Shuffle(Guid seed, IEnumerable<string> labels) =>

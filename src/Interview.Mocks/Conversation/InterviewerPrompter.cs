@@ -45,7 +45,7 @@ public static class InterviewerPrompter
     /// count
     /// as missed.
     /// </summary>
-    public static NewMockEvent[] Finish(MockState state)
+    public static MockEvent[] Finish(MockState state)
     {
         var grades = MockGrades.Of(state.Session.Events);
         var missedGrades =
@@ -53,8 +53,8 @@ public static class InterviewerPrompter
             let place = MockPlace.Of(point)
             where state.Session.Match is not null && WasAsked(state, point)
             where grades.GetGrade(MockRole.Interviewer, place) is null
-            select new NewMockEvent(MockRole.Interviewer, MockEventKind.Marked, $"{place} {MockGrades.Missed}");
-        return [.. missedGrades, new(MockRole.Interviewer, MockEventKind.Ended)];
+            select new PointGraded(MockRole.Interviewer, place, IsMet: false);
+        return [.. missedGrades, new MockEnded(MockRole.Interviewer)];
     }
 
     private static bool WasAsked(MockState state, RubricPoint point)
@@ -80,7 +80,7 @@ public static class InterviewerPrompter
         state.Script.Drills[drill].Dive is { } dive && WasDiveAsked(state, dive);
 
     private static ScriptLine? CreateLine(Cue cue, string when, string? words) =>
-        words is null ? null : new(cue, when, words, [cue.Say(words)]);
+        words is null ? null : new(cue, when, words, [new RemarkMade(cue, words)]);
 
     private static ScriptLine? GetTimeLine(MockState state, TimeSpan now)
     {
@@ -90,8 +90,7 @@ public static class InterviewerPrompter
             return null;
         }
 
-        var (cue, words) = Cue.Parse(reminder.Text);
-        return CreateLine(cue, "Keep an eye on the clock, and say", words);
+        return CreateLine(reminder.Cue, "Keep an eye on the clock, and say", reminder.Words);
     }
 
     /// <summary>Returns the line that states the task, which the candidate already has in writing.</summary>
@@ -103,7 +102,8 @@ public static class InterviewerPrompter
             return null;
         }
 
-        return new(cue, "Give them the task", $"{state.Mock.Opening.Plain} Ask me what you need to know.", [cue.Say()]);
+        var words = $"{state.Mock.Opening.Plain} Ask me what you need to know.";
+        return new(cue, "Give them the task", words, [new RemarkMade(cue)]);
     }
 
     private static ScriptLine? GetMitigationLine(MockState state)
@@ -179,14 +179,13 @@ public static class InterviewerPrompter
         {
             var run = new Cue(CueKind.Run, open);
             var ask = "How would you fix it?";
-            var shown = new NewMockEvent(
-                MockRole.Interviewer, MockEventKind.Answered, $"{new MockPlace(state.LastStage, open)}");
+            var shown = new PromptAnswered(new MockPlace(state.LastStage, open));
             var picture = prompts[open].Run is null ? "" : ". They'll see the run";
             yield return new(
                 run,
                 $"When they've answered, tell them what happens{picture}",
                 $"{prompts[open].Answer?.Plain} {ask}",
-                [shown, run.Say(ask)]);
+                [shown, new RemarkMade(run, ask)]);
             yield return CreateLine(
                 new Cue(CueKind.Price, open), "If they haven't mentioned the cost, ask", "What does that cost us?");
         }

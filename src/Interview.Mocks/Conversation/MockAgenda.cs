@@ -12,20 +12,15 @@ public static class MockAgenda
     private const int MidLevelDiveCount = 2;
 
     /// <summary>The events that start the session at its first stage.</summary>
-    public static NewMockEvent[] StartEvents =>
-    [
-        new(MockRole.Interviewer, MockEventKind.Started, MockSession.GradingVersion),
-        new(MockRole.Interviewer, MockEventKind.Stage, "0"),
-    ];
+    public static MockEvent[] StartEvents => [new MockStarted(), new StageStarted(0)];
 
-    public static NewMockEvent[] BeginStage(int stage) => [new(MockRole.Interviewer, MockEventKind.Stage, $"{stage}")];
+    public static MockEvent[] BeginStage(int stage) => [new StageStarted(stage)];
 
     /// <summary>The deep dives at the candidate's level.</summary>
     public static IEnumerable<int> ListDives(MockState state) => Enumerable.Range(0, state.Script.Dives.Length)
         .Take(state.Session.Level == InterviewLevel.Mid ? MidLevelDiveCount : int.MaxValue);
 
-    public static NewMockEvent Ask(int stage, int number) =>
-        new(MockRole.Interviewer, MockEventKind.Asked, $"{new MockPlace(stage, number)}");
+    public static MockEvent Ask(int stage, int number) => new PromptAsked(new MockPlace(stage, number));
 
     /// <summary>The open points of the stage, or of the dive, that may still be asked about at this level.</summary>
     internal static IEnumerable<RubricPoint> ListOpenPoints(MockState state)

@@ -7,7 +7,7 @@ namespace Interview.Mocks.Conversation;
 /// <param name="When">When to say it.</param>
 /// <param name="Words">The sentence.</param>
 /// <param name="Events">The events to record when the line is used.</param>
-public sealed record ScriptLine(Cue Cue, string When, string Words, NewMockEvent[] Events)
+public sealed record ScriptLine(Cue Cue, string When, string Words, MockEvent[] Events)
 {
     /// <summary>The line's identifier in forms, which makes a double click idempotent.</summary>
     public string Key => $"{Cue.Move}:{Cue.About}";
@@ -16,5 +16,5 @@ public sealed record ScriptLine(Cue Cue, string When, string Words, NewMockEvent
     public bool IsOptional => Cue.Move is not (CueKind.Stage or CueKind.Over or CueKind.Talk);
 
     /// <summary>The events to record if the line is skipped: its cue with no visible text.</summary>
-    public NewMockEvent[] Skipped => IsOptional ? [Cue.Say()] : [];
+    public MockEvent[] Skipped => IsOptional ? [new RemarkMade(Cue)] : [];
 }

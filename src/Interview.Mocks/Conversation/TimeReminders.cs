@@ -35,7 +35,7 @@ internal static class TimeReminders
     }
 
     /// <summary>The reminder that's due, or null.</summary>
-    public static NewMockEvent? FindDue(MockState state, TimeSpan now)
+    public static RemarkMade? FindDue(MockState state, TimeSpan now)
     {
         var left = GetRemainingTime(state, now);
         if (left <= WrapUpDuration)
@@ -81,8 +81,8 @@ internal static class TimeReminders
         _ => null,
     };
 
-    private static NewMockEvent? SayOnce(MockState state, Cue cue, string? words) =>
-        words is null || state.HasCue(cue) ? null : cue.Say(Prose.Capitalize(words));
+    private static RemarkMade? SayOnce(MockState state, Cue cue, string? words) =>
+        words is null || state.HasCue(cue) ? null : new RemarkMade(cue, Prose.Capitalize(words));
 
     private static string FormatMinutes(TimeSpan time)
     {

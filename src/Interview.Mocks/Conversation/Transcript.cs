@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Interview.Mocks.Designs;
 using Interview.Mocks.Sessions;
 using Interview.Questions.Mocks;
 using Interview.Questions.Scripts;
@@ -20,21 +19,25 @@ internal sealed class Transcript
         var clock = TimeSpan.Zero;
         DateTimeOffset? runningSince = null;
         var stage = 0;
-        foreach (var mockEvent in session.Events.TakeWhile(next => next.Kind != MockEventKind.Planned))
+        foreach (var mockEvent in session.Events.TakeWhile(next => next is not StepsPlanned))
         {
             if (runningSince is not null)
             {
                 clock += mockEvent.At - runningSince.Value;
             }
 
-            var isRunning = mockEvent.Kind switch
+            var isRunning = mockEvent switch
             {
-                MockEventKind.Started or MockEventKind.Resumed => true,
-                MockEventKind.Paused or MockEventKind.Ended => false,
+                MockStarted or ClockResumed => true,
+                ClockPaused or MockEnded => false,
                 _ => runningSince is not null,
             };
             runningSince = isRunning ? mockEvent.At : null;
-            stage = Math.Min(mockEvent.Stage ?? stage, mock.Stages.Length - 1);
+            if (mockEvent is StageStarted started)
+            {
+                stage = Math.Min(started.Stage, mock.Stages.Length - 1);
+            }
+
             if (DescribeEvent(mockEvent, stage) is { } description)
             {
                 Add(new TranscriptLine(mockEvent, clock, stage, description.Words, description.Cue));
@@ -49,17 +52,6 @@ internal sealed class Transcript
 
     /// <summary>The zero-based index of the current deep dive, if any.</summary>
     public int? Dive { get; private set; }
-
-    private static (Cue, string) DescribeRemark(string text)
-    {
-        var (cue, words) = Cue.Parse(text);
-        if (cue.Move == CueKind.DesignRun && words.Length > 0)
-        {
-            return (cue, $"I ran your design. {RecordedRun.Parse(text).Result}");
-        }
-
-        return (cue, words);
-    }
 
     private void Add(TranscriptLine line)
     {
@@ -80,34 +72,20 @@ internal sealed class Transcript
     }
 
     /// <summary>Returns null for an event without text, and for a prompt that the mock no longer has.</summary>
-    private (Cue? Cue, string Words)? DescribeEvent(MockEvent mockEvent, int stage) => mockEvent.Kind switch
+    private (Cue? Cue, string Words)? DescribeEvent(MockEvent mockEvent, int stage) => mockEvent switch
     {
-        MockEventKind.Started => (new Cue(CueKind.Open), _mock.Opening.Plain),
-        MockEventKind.Stage => (new Cue(CueKind.Stage, stage), MockStageText.FindTask(_mock.Stages[stage].Name) ?? ""),
-        MockEventKind.Said when mockEvent.By == MockRole.Candidate => (null, mockEvent.Text),
-        MockEventKind.Said => (new Cue(CueKind.Talk), mockEvent.Text),
-        MockEventKind.Remarked => DescribeRemark(mockEvent.Text),
-        MockEventKind.Predicted => (null, mockEvent.Text.Split(' ', 2)[^1]),
-        MockEventKind.Repaired => (null, ""),
-        MockEventKind.Asked or MockEventKind.Answered => DescribePrompt(mockEvent),
+        MockStarted => (new Cue(CueKind.Open), _mock.Opening.Plain),
+        StageStarted => (new Cue(CueKind.Stage, stage), MockStageText.FindTask(_mock.Stages[stage].Name) ?? ""),
+        MessageSent { By: MockRole.Candidate } message => (null, message.Text),
+        MessageSent message => (new Cue(CueKind.Talk), message.Text),
+        RemarkMade remark => (remark.Cue, remark.Words),
+        DrawingRan ran => (new Cue(CueKind.DesignRun), ran.Run is null ? "" : $"I ran your design. {ran.Run.Result}"),
+        RunPredicted predicted => (null, predicted.Words),
+        FixChosen => (null, ""),
+        PromptAsked { Place: var place } when _mock.FindPrompt(place) is { } prompt => DescribeQuestion(place, prompt),
+        PromptAnswered { Place: var place } when _mock.FindPrompt(place) is { } prompt => DescribeAnswer(place, prompt),
         _ => null,
     };
-
-    private (Cue?, string)? DescribePrompt(MockEvent mockEvent)
-    {
-        if (MockPlace.Read(mockEvent.Text) is not { } place)
-        {
-            return null;
-        }
-
-        var prompt = _mock.FindPrompt(place);
-        if (prompt is null)
-        {
-            return null;
-        }
-
-        return mockEvent.Kind == MockEventKind.Asked ? DescribeQuestion(place, prompt) : DescribeAnswer(place, prompt);
-    }
 
     private (Cue, string) DescribeQuestion(MockPlace place, MockPrompt prompt)
     {

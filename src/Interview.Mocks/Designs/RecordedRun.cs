@@ -9,38 +9,25 @@ namespace Interview.Mocks.Designs;
 /// <param name="Unjudged">A line for each thing that the run didn't judge.</param>
 public sealed record RecordedRun(string Result, string Unjudged)
 {
-    private const string Separator = "\n\n";
-    private const string FailureTag = "failed";
-
     /// <summary>Keeps the names on the largest board within an event's size limit.</summary>
     private const int MaxUnjudgedLength = 1500;
 
-    public static RecordedRun Parse(string eventText)
-    {
-        var parts = Cue.Parse(eventText).Words.Split(Separator, 2);
-        return new(parts[0], parts.ElementAtOrDefault(1) ?? "");
-    }
-
     public static IReadOnlyList<RecordedRun> List(MockState state) =>
-        [.. state.GetLines(CueKind.DesignRun).Select(line => Parse(line.Event.Text)).Where(run => run.Result != "")];
+        [.. ListEvents(state).Select(ran => ran.Run).OfType<RecordedRun>()];
 
     /// <summary>Whether the last run was of the drawing as it is now. Moving a box isn't a change.</summary>
     public static bool IsCurrent(MockState state) =>
-        state.GetLines(CueKind.DesignRun).LastOrDefault()?.Cue!.Subjects[0] == Hash(state.Board);
+        ListEvents(state).LastOrDefault()?.Hash == Hash(state.Board);
 
     /// <summary>The hash that a run of this drawing stores.</summary>
     public static string Hash(Whiteboard board) =>
         DrawingFields.Hash(board, board.Confirmations.OrderBy(field => field.Key, StringComparer.Ordinal));
 
     /// <summary>Whether the last run ruled the drawing out.</summary>
-    public static bool HasFailed(MockState state) =>
-        state.GetLines(CueKind.DesignRun).LastOrDefault()?.Cue is { } cue && IsFailure(cue);
-
-    /// <summary>A run's cue holds the drawing's hash, followed by a tag if the run failed.</summary>
-    internal static bool IsFailure(Cue cue) => cue.Subjects is [_, FailureTag];
+    public static bool HasFailed(MockState state) => ListEvents(state).LastOrDefault() is { HasFailed: true };
 
     /// <summary>Runs the stored drawing. If the result is the same, only the drawing's hash is recorded.</summary>
-    public static NewMockEvent[] Record(MockState state)
+    public static MockEvent[] Record(MockState state)
     {
         if (!state.CanRunDesign || IsCurrent(state))
         {
@@ -56,10 +43,12 @@ public sealed record RecordedRun(string Result, string Unjudged)
         var unjudged = string.Concat(DesignText.DescribeUnusedBoxes(result.Model));
         var detail = result.Outcome == DrawingOutcome.Fails ? result.Detail : "That isn't a pass.";
         var run = new RecordedRun($"{result.Summary}\n{detail}", Truncate(unjudged));
-        var words = List(state) is [.., var last] && run == last ? "" : run.Result + Separator + run.Unjudged;
-        var subject = result.Outcome == DrawingOutcome.Fits ? Hash(state.Board) : $"{Hash(state.Board)}+{FailureTag}";
-        return [new Cue(CueKind.DesignRun, subject).Say(words)];
+        var isSame = List(state) is [.., var last] && run == last;
+        return [new DrawingRan(Hash(state.Board), result.Outcome != DrawingOutcome.Fits, isSame ? null : run)];
     }
+
+    private static IEnumerable<DrawingRan> ListEvents(MockState state) =>
+        state.Lines.Select(line => line.Event).OfType<DrawingRan>();
 
     private static string Truncate(string unjudged)
     {

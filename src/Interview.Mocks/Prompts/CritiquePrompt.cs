@@ -44,7 +44,7 @@ public static class CritiquePrompt
 
     private static string? DescribeLine(MockState mockState, TranscriptLine line)
     {
-        if (FixChoice.Parse(mockState.Script, line.Event) is { } fix)
+        if (line.Event is FixChosen chosen && FixChoice.Find(mockState.Script, chosen) is { } fix)
         {
             return $"Me: (chose from a list: {fix.Text})";
         }

@@ -62,14 +62,9 @@ public sealed class MockGrades
     public static MockGrades Of(IEnumerable<MockEvent> events)
     {
         var givenGrades = new MockGrades();
-        foreach (var givenGrade in events.Where(mockEvent => mockEvent.Kind == MockEventKind.Marked))
+        foreach (var grade in events.OfType<PointGraded>())
         {
-            if (givenGrade.Text.Split(' ', 3) is [var place, var word, .. var evidence]
-                && MockPlace.Read(place) is { } point)
-            {
-                bool? isMet = word switch { Met => true, Missed => false, _ => null };
-                givenGrades._latest[(givenGrade.By, point)] = (isMet, evidence.FirstOrDefault(""));
-            }
+            givenGrades._latest[(grade.By, grade.Place)] = (grade.IsMet, grade.Evidence);
         }
 
         return givenGrades;
@@ -77,6 +72,9 @@ public sealed class MockGrades
 
     /// <summary>Whether a string is a valid grade.</summary>
     public static bool IsValidGrade(string word) => word is Met or Missed or Ungraded;
+
+    /// <summary>Whether a form's grade says that the point was met, or null if it clears the grade.</summary>
+    public static bool? ParseGrade(string? word) => word switch { Met => true, Missed => false, _ => null };
 
     /// <summary>Whether a participant graded a point as met, or null if they didn't grade it.</summary>
     public bool? GetGrade(MockRole role, MockPlace point) => _latest.GetValueOrDefault((role, point)).IsMet;

@@ -41,8 +41,7 @@ public sealed record MockReport(
     public int PointCount => Stages.Sum(stage => stage.Points.Length);
 
     /// <summary>The interview's start time, or its creation time if it hasn't started.</summary>
-    public DateTimeOffset StartedAt =>
-        Session.Events.FirstOrDefault(mockEvent => mockEvent.Kind == MockEventKind.Started)?.At ?? Session.CreatedAt;
+    public DateTimeOffset StartedAt => Session.Events.OfType<MockStarted>().FirstOrDefault()?.At ?? Session.CreatedAt;
 
     /// <summary>A document's text, or an empty string if it has none.</summary>
     public string GetDocumentText(MockDocument kind) => Papers.GetValueOrDefault(kind)?.Text ?? "";

@@ -1,4 +1,4 @@
-using System.Globalization;
+using Interview.Mocks.Sessions;
 using Interview.Questions;
 using Interview.Questions.Claims;
 using Interview.Simulation.Scenarios;
@@ -23,38 +23,18 @@ public sealed record DesignClaimResult(Claim Claim, Settings Design, int Tried, 
         return new DesignClaimResult(claim, design, found.Tried, found.IsWhole, found.Counterexample?.Address);
     }
 
-    /// <summary>Parses the output of <c>ToString</c>. Returns null if the bank no longer has the claim.</summary>
-    public static DesignClaimResult? Parse(QuestionBank bank, string text)
+    /// <summary>Looks up the claim that was tested, or returns null if the bank no longer has it.</summary>
+    public static DesignClaimResult? Find(QuestionBank bank, ClaimTested tested)
     {
-        if (text.Split(' ') is not [var claimed, var tried, var coverage, var run])
-        {
-            return null;
-        }
-
-        if (claimed.Split('?', 2) is not [var id, var design])
-        {
-            return null;
-        }
-
-        var claim = bank.Claims.FirstOrDefault(claim => claim.Id == id);
+        var claim = bank.Claims.FirstOrDefault(claim => claim.Id == tested.ClaimId);
         if (claim is null)
         {
             return null;
         }
 
-        return new DesignClaimResult(
-            claim,
-            Settings.Read(claim.Scenario, design).Settings,
-            int.Parse(tried, CultureInfo.InvariantCulture),
-            IsExhaustive: coverage == "all",
-            Run: run == "-" ? null : run);
+        var design = Settings.Read(claim.Scenario, tested.Design).Settings;
+        return new DesignClaimResult(claim, design, tested.Tried, tested.IsExhaustive, tested.Run);
     }
 
-    /// <inheritdoc/>
-    public override string ToString()
-    {
-        var coverage = IsExhaustive ? "all" : "some";
-        return string.Create(
-            CultureInfo.InvariantCulture, $"{Claim.Id}?{Design.Query} {Tried} {coverage} {Run ?? "-"}");
-    }
+    public ClaimTested ToEvent() => new(Claim.Id, Design.Query, Tried, IsExhaustive, Run);
 }

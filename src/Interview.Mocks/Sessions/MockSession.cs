@@ -61,13 +61,13 @@ public sealed record MockSession(
     /// Whether it's taken in steps. A timed exercise isn't, and one whose partner left isn't until its candidate goes
     /// on.
     /// </summary>
-    public bool HasSteps => FrozenReport is null && Has(MockEventKind.Planned);
+    public bool HasSteps => FrozenReport is null && Events.Any(mockEvent => mockEvent is StepsPlanned);
 
     /// <summary>Whether the interview has ended.</summary>
-    public bool IsEnded => Has(MockEventKind.Ended);
+    public bool IsEnded => Events.Any(mockEvent => mockEvent is MockEnded);
 
     /// <summary>Whether the clock was started.</summary>
-    public bool IsStarted => Has(MockEventKind.Started);
+    public bool IsStarted => Events.Any(mockEvent => mockEvent is MockStarted);
 
     /// <summary>
     /// Whether the viewer may see the task, which is hidden from the candidate until the clock starts.
@@ -75,23 +75,22 @@ public sealed record MockSession(
     public bool KnowsTask => IsStarted || Role == MockRole.Interviewer;
 
     /// <summary>Whether the clock is paused.</summary>
-    public bool IsPaused => FindLast(MockEventKind.Paused, MockEventKind.Resumed)?.Kind == MockEventKind.Paused;
+    public bool IsPaused => Events.LastOrDefault(mockEvent => mockEvent is ClockPaused or ClockResumed) is ClockPaused;
 
     /// <summary>The stage that the interview is in, from 0.</summary>
-    public int Stage => Events.LastOrDefault(mockEvent => mockEvent.Kind == MockEventKind.Stage)?.Stage ?? 0;
+    public int Stage => Events.OfType<StageStarted>().LastOrDefault()?.Stage ?? 0;
 
     /// <summary>The ID of the follow-up interview with swapped roles, if any.</summary>
-    public Guid? NextSession => FindLast(MockEventKind.Swapped) is { } swapped ? Guid.Parse(swapped.Text) : null;
+    public Guid? NextSession => LastSwap?.NextSession;
 
     /// <summary>Whether it was the viewer's partner who created <see cref="NextSession"/>.</summary>
-    public bool HasPartnerSwapped => FindLast(MockEventKind.Swapped) is { } swapped && swapped.By != Role;
+    public bool HasPartnerSwapped => LastSwap is { } swapped && swapped.By != Role;
 
-    /// <summary>Determines whether an event of the given kind exists for a scripted question.</summary>
-    public bool Has(MockEventKind kind, MockPlace place) =>
-        Events.Any(mockEvent => mockEvent.Kind == kind && mockEvent.Text == $"{place}");
+    private RolesSwapped? LastSwap => Events.OfType<RolesSwapped>().LastOrDefault();
 
-    private bool Has(MockEventKind kind) => Events.Any(mockEvent => mockEvent.Kind == kind);
+    /// <summary>Determines whether the interviewer has asked one of the mock's questions.</summary>
+    public bool WasAsked(MockPlace place) => Events.OfType<PromptAsked>().Any(asked => asked.Place == place);
 
-    private MockEvent? FindLast(params MockEventKind[] kinds) =>
-        Events.LastOrDefault(mockEvent => kinds.Contains(mockEvent.Kind));
+    /// <summary>Determines whether the candidate was shown the answer to one of the mock's questions.</summary>
+    public bool WasAnswered(MockPlace place) => Events.OfType<PromptAnswered>().Any(shown => shown.Place == place);
 }

@@ -19,20 +19,19 @@ public sealed record MockTimes(ImmutableSortedDictionary<int, TimeSpan> Stages, 
         DateTimeOffset? runningSince = null;
         foreach (var mockEvent in session.Events)
         {
-            if (mockEvent.Kind is not (MockEventKind.Started or MockEventKind.Resumed or MockEventKind.Paused
-                or MockEventKind.Ended or MockEventKind.Stage))
+            if (mockEvent is not (MockStarted or ClockResumed or ClockPaused or MockEnded or StageStarted))
             {
                 continue;
             }
 
             AddElapsedTime(mockEvent.At);
-            runningSince = mockEvent.Kind switch
+            runningSince = mockEvent switch
             {
-                MockEventKind.Paused or MockEventKind.Ended => null,
-                MockEventKind.Stage when runningSince is null => null,
+                ClockPaused or MockEnded => null,
+                StageStarted when runningSince is null => null,
                 _ => mockEvent.At,
             };
-            stage = mockEvent.Stage ?? stage;
+            stage = mockEvent is StageStarted started ? started.Stage : stage;
         }
 
         AddElapsedTime(now);

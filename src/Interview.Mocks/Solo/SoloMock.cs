@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Mocks.Conversation;
 using Interview.Mocks.Sessions;
-using Interview.Mocks.Verdicts;
 using Interview.Questions.Mocks;
 
 namespace Interview.Mocks.Solo;
@@ -63,14 +62,13 @@ public sealed class SoloMock
             return null;
         }
 
-        var texts = mockState.Session.Events.ToLookup(mockEvent => mockEvent.Kind, mockEvent => mockEvent.Text);
-        var plan = EventJson.Read<SoloPlan>(texts[MockEventKind.Planned].Single());
-        return new SoloMock(mockState, plan, [.. texts[MockEventKind.Step].Select(EventJson.Read<StepEvent>)]);
+        var events = mockState.Session.Events;
+        var plan = events.OfType<StepsPlanned>().Single().Plan;
+        return new SoloMock(mockState, plan, [.. events.OfType<StepRecorded>().Select(step => step.Event)]);
     }
 
-    public static NewMockEvent[] Start(MockState mockState, SoloMode mode) =>
-        [new(MockRole.Interviewer, MockEventKind.Started, MockSession.GradingVersion), CreatePlanEvent(
-            mockState, mode)];
+    public static MockEvent[] Start(MockState mockState, SoloMode mode) =>
+        [new MockStarted(), new StepsPlanned(SoloPlan.Create(mockState, mode))];
 
     /// <summary>
     /// Whether a conversation that has lost its interviewer can go on in steps. Once it has reached a drill, that
@@ -81,23 +79,20 @@ public sealed class SoloMock
         && !mockState.GetLines(CueKind.Curveball, CueKind.Run).Any();
 
     /// <summary>Goes on in steps from the conversation's stage, with the same drawing and notes.</summary>
-    public static NewMockEvent[] Continue(MockState mockState) =>
-        CanContinue(mockState) ? [CreatePlanEvent(mockState, SoloMode.Alone)] : [];
-
-    public static NewMockEvent ToMockEvent(StepEvent stepEvent) =>
-        new(MockRole.Candidate, MockEventKind.Step, EventJson.Write(stepEvent));
+    public static MockEvent[] Continue(MockState mockState) =>
+        CanContinue(mockState) ? [new StepsPlanned(SoloPlan.Create(mockState, SoloMode.Alone))] : [];
 
     /// <summary>Stores a model's reply. After the end, the result is stored again, so that Today gets it.</summary>
-    public IReadOnlyList<NewMockEvent> AddReply(ModelReplied reply) => MockState.Session.IsEnded && Redo is null
-        ? [ToMockEvent(reply), ReviewLog.CreateEvent(SoloResult.Create(With([reply])))]
-        : [ToMockEvent(reply)];
+    public IReadOnlyList<MockEvent> AddReply(ModelReplied reply) => MockState.Session.IsEnded && Redo is null
+        ? [new StepRecorded(reply), new ResultRecorded(SoloResult.Create(With([reply])))]
+        : [new StepRecorded(reply)];
 
     /// <summary>Starts a redo of an ended session. An unfinished one continues where it was left.</summary>
-    public IReadOnlyList<NewMockEvent> StartRedo(bool isFromToday)
+    public IReadOnlyList<MockEvent> StartRedo(bool isFromToday)
     {
         // Today's item mustn't open a longer redo, and the report's button mustn't open a shorter one.
         var isRunning = Current is not null && Redo?.IsFromToday == isFromToday;
-        return isRunning || !MissedSteps.Any() ? [] : [ToMockEvent(new RedoStarted(isFromToday))];
+        return isRunning || !MissedSteps.Any() ? [] : [new StepRecorded(new RedoStarted(isFromToday))];
     }
 
     /// <summary>Lists the steps of every redo that have any event, oldest first.</summary>
@@ -133,9 +128,6 @@ public sealed class SoloMock
         StepKind.Compare => "",
         _ => MockPlan.Drills,
     };
-
-    private static NewMockEvent CreatePlanEvent(MockState mockState, SoloMode mode) =>
-        new(MockRole.Interviewer, MockEventKind.Planned, EventJson.Write(SoloPlan.Create(mockState, mode)));
 
     private ImmutableArray<StepState> ListRedoSteps()
     {

@@ -22,7 +22,7 @@ namespace Interview.Mocks.Solo;
 [JsonDerivedType(typeof(AnswerRevealed), "reveal")]
 [JsonDerivedType(typeof(StepFinished), "next")]
 [JsonDerivedType(typeof(RedoStarted), "redo")]
-public abstract record StepEvent
+public closed record StepEvent
 {
     /// <summary>The step's ID.</summary>
     public string Step { get; init; } = "";

@@ -16,7 +16,7 @@ public sealed class StepHandler(SoloMock solo, StepCommand command)
     public StepRefusal? Refusal { get; private set; }
 
     /// <summary>Returns the events to store, which are none if the command is refused.</summary>
-    public IReadOnlyList<NewMockEvent> Handle()
+    public IReadOnlyList<MockEvent> Handle()
     {
         if (command.Action == StepAction.Redo && solo.MockState.Session.IsEnded)
         {
@@ -192,11 +192,11 @@ public sealed class StepHandler(SoloMock solo, StepCommand command)
         return null;
     }
 
-    private List<NewMockEvent> ToMockEvents(StepState state)
+    private List<MockEvent> ToMockEvents(StepState state)
     {
         var step = state.Step;
         var added = _events.ConvertAll(stepEvent => stepEvent with { Step = step.Id, Seconds = command.Seconds });
-        var events = added.ConvertAll(SoloMock.ToMockEvent);
+        var events = added.ConvertAll<MockEvent>(stepEvent => new StepRecorded(stepEvent));
         var after = solo.With(added);
         var session = solo.MockState.Session;
         if (session.IsEnded)
@@ -206,13 +206,13 @@ public sealed class StepHandler(SoloMock solo, StepCommand command)
 
         // Later sessions look for this event, and then ask something else.
         events.AddRange(ListSeenPlaces(step)
-            .Where(place => command.Action != StepAction.End && !session.Has(MockEventKind.Answered, place))
-            .Select(place => new NewMockEvent(MockRole.Interviewer, MockEventKind.Answered, $"{place}")));
+            .Where(place => command.Action != StepAction.End && !session.WasAnswered(place))
+            .Select(place => new PromptAnswered(place)));
 
         if (command.Action == StepAction.End || after.Current is null)
         {
-            events.Add(new NewMockEvent(MockRole.Interviewer, MockEventKind.Ended));
-            events.Add(ReviewLog.CreateEvent(SoloResult.Create(after)));
+            events.Add(new MockEnded(MockRole.Interviewer));
+            events.Add(new ResultRecorded(SoloResult.Create(after)));
         }
 
         return events;
@@ -241,12 +241,12 @@ public sealed class StepHandler(SoloMock solo, StepCommand command)
     };
 
     /// <summary>The daily list reads only results, so a new one says when its questions were answered again.</summary>
-    private static NewMockEvent[] RecordRedo(SoloMock after)
+    private static MockEvent[] RecordRedo(SoloMock after)
     {
         var redone = after.ActiveSteps.Where(state => state.IsFinished).Select(state => state.Step);
         var isDone = !after.Account.Weakest.Select(state => state.Step).Except(redone).Any();
         return isDone && new ReviewLog(after.MockState.Session.Events).Result is { IsRedone: false } result
-            ? [ReviewLog.CreateEvent(result with { IsRedone = true })]
+            ? [new ResultRecorded(result with { IsRedone = true })]
             : [];
     }
 }

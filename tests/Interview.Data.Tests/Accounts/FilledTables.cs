@@ -43,7 +43,7 @@ internal sealed class FilledTables(Database database)
         var mock = await database.Mocks.Create(
             owner.User, "url-shortener", InterviewLevel.Senior, 45, partner: null, Learner.Cancel);
         await database.Mocks.Add(
-            owner.User, mock, _ => [new NewMockEvent(MockRole.Interviewer, MockEventKind.Started)], Learner.Cancel);
+            owner.User, mock, _ => [new MockStarted(GradingVersion: "")], Learner.Cancel);
         await database.MockDocuments.Write(
             owner.User, mock, MockDocument.Notes, "Written over", basedOn: null, Learner.Cancel);
         await database.MockDocuments.Write(

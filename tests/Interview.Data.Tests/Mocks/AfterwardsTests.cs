@@ -1,6 +1,7 @@
 using Interview.Data.Mocks;
 using Interview.Data.Tests.Accounts;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Mocks.Sessions;
 using Microsoft.EntityFrameworkCore;
 
@@ -15,35 +16,31 @@ public abstract class AfterwardsTests(Database database)
     public async Task The_candidate_shares_the_report_and_withdraws_the_link()
     {
         var state = await Round.WithPartner(database);
-        Assert.Equal(
-            new(MockOutcome.NotFound),
-            await database.MockShareLinks.Share(state.Interviewer, state.Id, isShared: true, Learner.Cancel));
-        var (_, key) = await database.MockShareLinks.Share(state.Candidate, state.Id, isShared: true, Learner.Cancel);
+        Assert.IsType<Refusal.NotFound>(
+            (await database.MockShareLinks.Share(state.Interviewer, state.Id, Learner.Cancel)).Refusal);
+        var key = (await database.MockShareLinks.Share(state.Candidate, state.Id, Learner.Cancel)).Succeeded();
 
-        Assert.Null(await database.MockShareLinks.FindShared(key!, Learner.Cancel));
+        Assert.Null(await database.MockShareLinks.FindShared(key, Learner.Cancel));
         await state.Clock(MockEventKind.Started, MockEventKind.Ended);
-        var shared = await database.MockShareLinks.FindShared(key!, Learner.Cancel);
+        var shared = await database.MockShareLinks.FindShared(key, Learner.Cancel);
         Assert.Equal((state.Id, MockRole.Candidate), (shared!.Id, shared.Role));
 
-        Assert.Equal(
-            new(MockOutcome.Succeeded),
-            await database.MockShareLinks.Share(state.Candidate, state.Id, isShared: false, Learner.Cancel));
-        Assert.Null(await database.MockShareLinks.FindShared(key!, Learner.Cancel));
+        (await database.MockShareLinks.Revoke(state.Candidate, state.Id, Learner.Cancel)).Succeeded();
+        Assert.Null(await database.MockShareLinks.FindShared(key, Learner.Cancel));
         Assert.NotEqual(
             key,
-            (await database.MockShareLinks.Share(state.Candidate, state.Id, isShared: true, Learner.Cancel)).Value);
+            (await database.MockShareLinks.Share(state.Candidate, state.Id, Learner.Cancel)).Succeeded());
     }
 
     [Fact]
     public async Task Sharing_a_report_again_returns_the_link_that_it_already_has()
     {
         var state = await Round.WithPartner(database);
-        var first = await database.MockShareLinks.Share(state.Candidate, state.Id, isShared: true, Learner.Cancel);
+        var first = await database.MockShareLinks.Share(state.Candidate, state.Id, Learner.Cancel);
 
-        var second = await database.MockShareLinks.Share(state.Candidate, state.Id, isShared: true, Learner.Cancel);
+        var second = await database.MockShareLinks.Share(state.Candidate, state.Id, Learner.Cancel);
 
-        Assert.NotNull(first.Value);
-        Assert.Equal(first.Value, second.Value);
+        Assert.Equal(first.Succeeded(), second.Succeeded());
     }
 
     [Fact]
@@ -51,15 +48,15 @@ public abstract class AfterwardsTests(Database database)
     {
         var state = await Round.WithPartner(database);
         await state.Clock(MockEventKind.Started);
-        Assert.Equal(
-            new(MockOutcome.WrongState), await Sessions.Swap(state.Candidate, state.Id, "payments", Learner.Cancel));
+        Assert.IsType<MockRefusal.WrongState>(
+            (await Sessions.Swap(state.Candidate, state.Id, "payments", Learner.Cancel)).Refusal);
         await state.Clock(MockEventKind.Ended);
 
         var swaps = await Task.WhenAll(
             Sessions.Swap(state.Candidate, state.Id, "payments", Learner.Cancel),
             Sessions.Swap(state.Interviewer, state.Id, "payments", Learner.Cancel));
 
-        var next = Assert.Single(swaps, swap => swap.Outcome == MockOutcome.Succeeded).Value!.Value;
+        var next = Assert.Single(swaps, swap => swap is Guid).Succeeded();
         Assert.Equal(next, (await state.SeenBy(MockRole.Candidate)).NextSession);
         Assert.Equal(next, (await state.SeenBy(MockRole.Interviewer)).NextSession);
         Assert.Equal(next, await database.MockInvitations.JoinNextSession(state.Candidate, state.Id, Learner.Cancel));
@@ -75,8 +72,8 @@ public abstract class AfterwardsTests(Database database)
         var state = await Round.Alone(database);
         await state.Clock(MockEventKind.Started, MockEventKind.Ended);
 
-        Assert.Equal(
-            new(MockOutcome.NoPartner), await Sessions.Swap(state.Candidate, state.Id, "payments", Learner.Cancel));
+        Assert.IsType<MockRefusal.NoPartner>(
+            (await Sessions.Swap(state.Candidate, state.Id, "payments", Learner.Cancel)).Refusal);
     }
 
     [Fact]
@@ -96,9 +93,9 @@ public abstract class AfterwardsTests(Database database)
     public async Task Only_the_candidate_deletes_an_interview_for_both()
     {
         var state = await CreateFinishedSession();
-        Assert.Equal(MockOutcome.NotFound, await Sessions.Delete(state.Interviewer, state.Id, Learner.Cancel));
+        Assert.IsType<Refusal.NotFound>((await Sessions.Delete(state.Interviewer, state.Id, Learner.Cancel)).Refusal);
 
-        Assert.Equal(MockOutcome.Succeeded, await Sessions.Delete(state.Candidate, state.Id, Learner.Cancel));
+        (await Sessions.Delete(state.Candidate, state.Id, Learner.Cancel)).Succeeded();
 
         Assert.Null(await Sessions.Find(state.Interviewer, state.Id, Learner.Cancel));
         await using var db = database.Context();

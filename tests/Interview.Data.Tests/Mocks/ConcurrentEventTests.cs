@@ -1,5 +1,5 @@
-using Interview.Data.Mocks;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Mocks.Sessions;
 
 namespace Interview.Data.Tests.Mocks;
@@ -16,17 +16,18 @@ public abstract class ConcurrentEventTests(Database database)
 
         var slow = Task.Run(() => database.Mocks.Add(state.Candidate, state.Id, Reply, Learner.Cancel), Learner.Cancel);
         await computing.Task;
-        Assert.Equal(MockOutcome.Succeeded, await state.AddEvent(MockRole.Candidate, MockEventKind.Said, "Hello"));
+        (await state.AddEvent(MockRole.Candidate, MockEventKind.Said, "Hello")).Succeeded();
         written.Set();
 
-        Assert.Equal(MockOutcome.Succeeded, await slow);
-        Assert.Equal(["", "Hello", "Re: Hello"], (await state.SeenBy(MockRole.Candidate)).Events.Select(e => e.Text));
+        (await slow).Succeeded();
+        var stored = (await state.SeenBy(MockRole.Candidate)).Events.Select(MockEventFormat.Write);
+        Assert.Equal(["", "Hello", "Re: Hello"], stored.Select(entry => entry.Text));
 
-        NewMockEvent[] Reply(MockSession session)
+        MockEvent[] Reply(MockSession session)
         {
             computing.TrySetResult();
             Assert.True(written.Wait(TimeSpan.FromMinutes(2), Learner.Cancel), "The other write was blocked.");
-            return [new(MockRole.Interviewer, MockEventKind.Said, $"Re: {session.Events[^1].Text}")];
+            return [new MessageSent(MockRole.Interviewer, $"Re: {(session.Events[^1] as MessageSent)?.Text}")];
         }
     }
 }

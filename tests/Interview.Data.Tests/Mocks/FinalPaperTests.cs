@@ -1,6 +1,8 @@
 using Interview.Data.Mocks;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Mocks.Sessions;
+using Interview.Mocks.Verdicts;
 
 namespace Interview.Data.Tests.Mocks;
 
@@ -20,8 +22,8 @@ public abstract class FinalPaperTests(Database database)
         var inFlight = await state.Write(MockRole.Candidate, paper, "In flight");
         database.Clock.Advance(TimeSpan.FromSeconds(1));
 
-        var late = await state.Write(MockRole.Candidate, paper, "Late", inFlight.Value!.Number);
-        await state.Write(MockRole.Candidate, paper, "Later", late.Value!.Number);
+        var late = await state.Write(MockRole.Candidate, paper, "Late", inFlight.Succeeded().Number);
+        await state.Write(MockRole.Candidate, paper, "Later", late.Succeeded().Number);
 
         var stored = (await state.PapersOf(MockRole.Interviewer))[paper];
         Assert.Equal(("In flight", "Later"), (stored.Text, stored.LateText));
@@ -37,7 +39,7 @@ public abstract class FinalPaperTests(Database database)
         database.Clock.Advance(TimeSpan.FromMinutes(1));
 
         await database.MockDocuments.Restore(
-            state.Candidate, state.Id, MockDocument.Notes, first.Value!.Number, Learner.Cancel);
+            state.Candidate, state.Id, MockDocument.Notes, first.Succeeded().Number, Learner.Cancel);
 
         var stored = (await state.PapersOf(MockRole.Candidate))[MockDocument.Notes];
         Assert.Equal(("Final", "The first design"), (stored.Text, stored.LateText));
@@ -48,8 +50,7 @@ public abstract class FinalPaperTests(Database database)
     {
         var state = await Round.Alone(database);
         await state.Clock(MockEventKind.Started, MockEventKind.Ended);
-        Assert.Equal(
-            MockOutcome.Succeeded, await state.AddEvent(MockRole.Interviewer, MockEventKind.Reviewed, "result {}"));
+        (await state.AddEvent(new ResultRecorded(new MockResult(0, 0, Next: [], IsPlanned: true)))).Succeeded();
 
         await state.Write(MockRole.Candidate, MockDocument.Notes, "The rubric");
 

@@ -1,5 +1,6 @@
 using Interview.Data.Mocks;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Mocks.Sessions;
 
 namespace Interview.Data.Tests.Mocks;
@@ -15,8 +16,8 @@ public abstract class PaperTests(Database database)
     {
         var state = await Round.WithPartner(database);
 
-        Assert.Equal("Mine", (await state.Write(owner, paper, "Mine")).Value!.Text);
-        Assert.Equal(new(MockOutcome.WrongRole), await state.Write(other, paper, "Not mine"));
+        Assert.Equal("Mine", (await state.Write(owner, paper, "Mine")).Succeeded().Text);
+        Assert.IsType<MockRefusal.WrongRole>((await state.Write(other, paper, "Not mine")).Refusal);
 
         Assert.Equal("Mine", (await state.PapersOf(owner))[paper].Text);
     }
@@ -52,8 +53,8 @@ public abstract class PaperTests(Database database)
         var longest = new string('x', MockDocuments.MaxLength);
         await Notes(state, longest, basedOn: 0);
 
-        Assert.Equal(
-            new(MockOutcome.DocumentTooLong), await state.Write(MockRole.Candidate, MockDocument.Notes, longest + "x"));
+        Assert.IsType<MockRefusal.DocumentTooLong>(
+            (await state.Write(MockRole.Candidate, MockDocument.Notes, longest + "x")).Refusal);
 
         Assert.Equal(longest, (await state.PapersOf(MockRole.Candidate))[MockDocument.Notes].Text);
     }
@@ -84,18 +85,16 @@ public abstract class PaperTests(Database database)
         var said = await Task.WhenAll(Enumerable.Range(0, Each).Select(
             turn => state.AddEvent((MockRole)(turn % 2), MockEventKind.Said, $"Word {turn}")));
 
-        Assert.All(said, outcome => Assert.Equal(MockOutcome.Succeeded, outcome));
-        var words = (await state.SeenBy(MockRole.Candidate)).Events
-            .Where(other => other.Kind == MockEventKind.Said)
-            .ToList();
+        Assert.All(said, outcome => outcome.Succeeded());
+        var words = (await state.SeenBy(MockRole.Candidate)).Events.OfType<MessageSent>().ToList();
         Assert.Equal(Each, words.Select(word => word.Text).Distinct(StringComparer.Ordinal).Count());
-        var numbers = (await written).Select(paper => paper.Value!.Number).Concat(words.Select(word => word.Number));
+        var numbers = (await written).Select(paper => paper.Succeeded().Number)
+            .Concat(words.Select(word => word.Number));
         Assert.Equal(Enumerable.Range(start + 1, 2 * Each), numbers.Order());
     }
 
     private static async Task<DocumentText> Notes(Round state, string text, int? basedOn) =>
-        (await state.Write(MockRole.Candidate, MockDocument.Notes, text, basedOn)).Value
-            ?? throw new InvalidOperationException("not written");
+        (await state.Write(MockRole.Candidate, MockDocument.Notes, text, basedOn)).Succeeded();
 }
 
 public sealed class PapersOnSqlite(SqliteDatabase database) : PaperTests(database), IClassFixture<SqliteDatabase>;

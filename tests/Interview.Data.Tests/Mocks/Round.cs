@@ -1,5 +1,6 @@
 using Interview.Data.Mocks;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Mocks.Sessions;
 
 namespace Interview.Data.Tests.Mocks;
@@ -47,16 +48,19 @@ internal sealed class Round
 
     public Guid Person(MockRole role) => role == MockRole.Candidate ? Candidate : Interviewer;
 
-    /// <summary>Adds an event and returns whether it was accepted.</summary>
-    public Task<MockOutcome> AddEvent(MockRole by, MockEventKind kind, string text = "") =>
-        _database.Mocks.Add(Person(by), Id, _ => [new NewMockEvent(by, kind, text)], Learner.Cancel);
+    public Task<Result<Done>> AddEvent(MockEvent next) =>
+        _database.Mocks.Add(Person(next.By), Id, _ => [next], Learner.Cancel);
+
+    /// <summary>Adds the event that has a stored form.</summary>
+    public Task<Result<Done>> AddEvent(MockRole by, MockEventKind kind, string text = "") =>
+        AddEvent(MockEventFormat.Parse(new StoredMockEvent(Number: 0, At: default, by, kind, text)));
 
     /// <summary>The interviewer starts, stops or ends the clock.</summary>
     public async Task Clock(params MockEventKind[] kinds)
     {
         foreach (var kind in kinds)
         {
-            Assert.Equal(MockOutcome.Succeeded, await AddEvent(MockRole.Interviewer, kind));
+            (await AddEvent(MockRole.Interviewer, kind)).Succeeded();
         }
     }
 
@@ -65,7 +69,7 @@ internal sealed class Round
             Person(role), Id, Learner.Cancel) ?? throw new InvalidOperationException("no interview");
 
     /// <summary>Saves a document, either unconditionally or based on a given version.</summary>
-    public Task<MockCommandResult<DocumentText>> Write(
+    public Task<Result<DocumentText>> Write(
         MockRole by, MockDocument paper, string text, int? basedOn = null) =>
         _database.MockDocuments.Write(Person(by), Id, paper, text, basedOn, Learner.Cancel);
 

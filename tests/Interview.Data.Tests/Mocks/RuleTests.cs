@@ -1,5 +1,6 @@
 using Interview.Data.Mocks;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Mocks.Sessions;
 
 namespace Interview.Data.Tests.Mocks;
@@ -8,6 +9,7 @@ namespace Interview.Data.Tests.Mocks;
 public abstract class RuleTests(Database database)
 {
     private const string NextSession = "0199f4bb-0000-7000-8000-000000000000";
+    private const string ResultText = """result {"points":0,"outOf":0,"next":[],"isPlanned":true}""";
 
     [Theory]
     [InlineData(MockEventKind.Started, "", "interviewer", "nobody", "nobody", "nobody")]
@@ -21,7 +23,7 @@ public abstract class RuleTests(Database database)
     [InlineData(MockEventKind.Predicted, "4.0 One write is lost", "nobody", "candidate", "candidate", "nobody")]
     [InlineData(MockEventKind.Claimed, "quorum?w=2 3 all -", "nobody", "candidate", "candidate", "nobody")]
     [InlineData(MockEventKind.Marked, "0.0 met", "nobody", "both", "both", "both")]
-    [InlineData(MockEventKind.Reviewed, "asked", "nobody", "nobody", "nobody", "nobody")]
+    [InlineData(MockEventKind.Reviewed, ResultText, "nobody", "nobody", "nobody", "nobody")]
     [InlineData(MockEventKind.Swapped, NextSession, "nobody", "nobody", "nobody", "both")]
     public async Task With_a_partner_each_does_what_belongs_to_their_role(
         MockEventKind kind, string text, string before, string running, string paused, string ended)
@@ -44,7 +46,7 @@ public abstract class RuleTests(Database database)
     [InlineData(MockEventKind.Predicted, "4.0 One write is lost", "nobody", "candidate", "candidate", "nobody")]
     [InlineData(MockEventKind.Claimed, "quorum?w=2 3 all -", "nobody", "candidate", "candidate", "nobody")]
     [InlineData(MockEventKind.Marked, "0.0 met", "nobody", "both", "both", "both")]
-    [InlineData(MockEventKind.Reviewed, "asked", "nobody", "nobody", "nobody", "both")]
+    [InlineData(MockEventKind.Reviewed, ResultText, "nobody", "nobody", "nobody", "both")]
     [InlineData(MockEventKind.Swapped, NextSession, "nobody", "nobody", "nobody", "nobody")]
     public async Task Alone_one_person_does_it_all(
         MockEventKind kind, string text, string before, string running, string paused, string ended)
@@ -62,11 +64,11 @@ public abstract class RuleTests(Database database)
         var state = await Round.WithPartner(database);
         await state.Clock(MockEventKind.Started);
 
-        Assert.Equal(MockOutcome.WrongRole, await database.Mocks.Add(
+        Assert.IsType<MockRefusal.WrongRole>((await database.Mocks.Add(
             state.Person(self),
             state.Id,
-            _ => [new NewMockEvent(other, MockEventKind.Said, "Hello")],
-            TestContext.Current.CancellationToken));
+            _ => [new MessageSent(other, "Hello")],
+            TestContext.Current.CancellationToken)).Refusal);
     }
 
     [Theory]
@@ -78,14 +80,13 @@ public abstract class RuleTests(Database database)
     [InlineData(MockEventKind.Predicted, "4.0 ")]
     [InlineData(MockEventKind.Repaired, "lost-update")]
     [InlineData(MockEventKind.Marked, "met")]
-    [InlineData(MockEventKind.Ended, "now")]
     public async Task What_cannot_be_read_is_not_noted(MockEventKind kind, string text)
     {
         var state = await Round.Alone(database);
         await state.Clock(MockEventKind.Started);
 
-        Assert.Equal(MockOutcome.InvalidText, await state.AddEvent(MockRole.Interviewer, kind, text));
-        Assert.Equal(MockOutcome.InvalidText, await state.AddEvent(MockRole.Candidate, kind, text));
+        Assert.IsType<MockRefusal.InvalidText>((await state.AddEvent(MockRole.Interviewer, kind, text)).Refusal);
+        Assert.IsType<MockRefusal.InvalidText>((await state.AddEvent(MockRole.Candidate, kind, text)).Refusal);
 
         Assert.Single((await state.SeenBy(MockRole.Candidate)).Events);
     }
@@ -93,20 +94,22 @@ public abstract class RuleTests(Database database)
     [Fact]
     public async Task The_candidate_repairs_a_system_once_its_run_was_shown_and_until_the_end()
     {
-        const string Text = "4.0 lost-update?style=atomic-increment";
+        const string Text = "4.0 option 1";
         var state = await Round.WithPartner(database);
         await state.Clock(MockEventKind.Started);
-        Assert.Equal(MockOutcome.WrongState, await state.AddEvent(MockRole.Candidate, MockEventKind.Repaired, Text));
+        Assert.IsType<MockRefusal.WrongState>(
+            (await state.AddEvent(MockRole.Candidate, MockEventKind.Repaired, Text)).Refusal);
 
-        Assert.Equal(MockOutcome.Succeeded, await state.AddEvent(MockRole.Interviewer, MockEventKind.Answered, "4.0"));
+        (await state.AddEvent(MockRole.Interviewer, MockEventKind.Answered, "4.0")).Succeeded();
 
-        Assert.Equal(MockOutcome.Succeeded, await state.AddEvent(MockRole.Candidate, MockEventKind.Repaired, Text));
-        Assert.Equal(MockOutcome.WrongRole, await state.AddEvent(MockRole.Interviewer, MockEventKind.Repaired, Text));
-        Assert.Equal(
-            MockOutcome.WrongState,
-            await state.AddEvent(MockRole.Candidate, MockEventKind.Repaired, "4.1 lost-update"));
+        (await state.AddEvent(MockRole.Candidate, MockEventKind.Repaired, Text)).Succeeded();
+        Assert.IsType<MockRefusal.WrongRole>(
+            (await state.AddEvent(MockRole.Interviewer, MockEventKind.Repaired, Text)).Refusal);
+        Assert.IsType<MockRefusal.WrongState>(
+            (await state.AddEvent(MockRole.Candidate, MockEventKind.Repaired, "4.1 option 1")).Refusal);
         await state.Clock(MockEventKind.Ended);
-        Assert.Equal(MockOutcome.Ended, await state.AddEvent(MockRole.Candidate, MockEventKind.Repaired, Text));
+        Assert.IsType<MockRefusal.Ended>(
+            (await state.AddEvent(MockRole.Candidate, MockEventKind.Repaired, Text)).Refusal);
     }
 
     [Fact]
@@ -114,15 +117,11 @@ public abstract class RuleTests(Database database)
     {
         var state = await Round.Alone(database);
 
-        Assert.Equal(MockOutcome.WrongState, await database.Mocks.Add(
+        Assert.IsType<MockRefusal.WrongState>((await database.Mocks.Add(
             state.Candidate,
             state.Id,
-            _ =>
-            [
-                new NewMockEvent(MockRole.Interviewer, MockEventKind.Started),
-                new NewMockEvent(MockRole.Interviewer, MockEventKind.Resumed),
-            ],
-            TestContext.Current.CancellationToken));
+            _ => [new MockStarted(), new ClockResumed()],
+            TestContext.Current.CancellationToken)).Refusal);
 
         Assert.Empty((await state.SeenBy(MockRole.Candidate)).Events);
     }
@@ -150,7 +149,7 @@ public abstract class RuleTests(Database database)
         {
             var state = await arrive(database);
             await state.Clock(past);
-            return await state.AddEvent(role, kind, text) == MockOutcome.Succeeded;
+            return await state.AddEvent(role, kind, text) is Done;
         }
     }
 }

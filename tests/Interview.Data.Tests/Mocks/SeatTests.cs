@@ -93,12 +93,12 @@ public abstract class SeatTests(Database database)
         Assert.Null(await Sessions.Find(stranger, state.Id, Learner.Cancel));
         Assert.Null(await Sessions.Find(null, state.Id, Learner.Cancel));
         Assert.Empty(await database.MockSummaries.ListForUser(stranger, Learner.Cancel));
-        Assert.Equal(MockOutcome.NotFound, await Sessions.Add(
-            stranger, state.Id, _ => [new NewMockEvent(MockRole.Interviewer, MockEventKind.Started)], Learner.Cancel));
-        Assert.Equal(
-            new(MockOutcome.NotFound),
-            await database.MockDocuments.Write(stranger, state.Id, MockDocument.Notes, "Mine", null, Learner.Cancel));
-        Assert.Equal(new(MockOutcome.NotFound), await Sessions.Swap(stranger, state.Id, "chat", Learner.Cancel));
+        Assert.IsType<Refusal.NotFound>(
+            (await Sessions.Add(stranger, state.Id, _ => [new MockStarted()], Learner.Cancel)).Refusal);
+        Assert.IsType<Refusal.NotFound>(
+            (await database.MockDocuments.Write(stranger, state.Id, MockDocument.Notes, "Mine", null, Learner.Cancel))
+            .Refusal);
+        Assert.IsType<Refusal.NotFound>((await Sessions.Swap(stranger, state.Id, "chat", Learner.Cancel)).Refusal);
         Assert.Equal(
             state.Id, Assert.Single(await database.MockSummaries.ListForUser(state.Candidate, Learner.Cancel)).Id);
         Assert.Equal(

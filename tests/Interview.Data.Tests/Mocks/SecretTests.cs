@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Interview.Data.Mocks;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Mocks.Sessions;
 
 namespace Interview.Data.Tests.Mocks;
@@ -16,16 +17,16 @@ public abstract class SecretTests(Database database)
     {
         var state = await Interviewed();
         Assert.DoesNotContain(await Marks(MockRole.Candidate), mark => mark.By == MockRole.Interviewer);
-        Assert.Equal(Mark, Assert.Single(await Marks(MockRole.Interviewer)).Text);
+        Assert.Equal(Mark, MockEventFormat.Write(Assert.Single(await Marks(MockRole.Interviewer))).Text);
         Assert.Empty(await database.MockSummaries.ListGrades(state.Candidate, Learner.Cancel));
 
         await state.Clock(MockEventKind.Ended);
 
-        Assert.Equal(Mark, Assert.Single(await Marks(MockRole.Candidate)).Text);
+        Assert.Equal(Mark, MockEventFormat.Write(Assert.Single(await Marks(MockRole.Candidate))).Text);
         Assert.Single(await database.MockSummaries.ListGrades(state.Candidate, Learner.Cancel));
 
         async Task<IEnumerable<MockEvent>> Marks(MockRole role) =>
-            (await state.SeenBy(role)).Events.Where(other => other.Kind == MockEventKind.Marked);
+            (await state.SeenBy(role)).Events.OfType<PointGraded>();
     }
 
     [Fact]
@@ -38,8 +39,8 @@ public abstract class SecretTests(Database database)
         await state.Clock(MockEventKind.Ended);
 
         Assert.Empty(await state.PapersOf(MockRole.Candidate));
-        var (_, key) = await database.MockShareLinks.Share(state.Candidate, state.Id, isShared: true, Learner.Cancel);
-        var shared = await database.MockShareLinks.FindShared(key!, Learner.Cancel);
+        var key = (await database.MockShareLinks.Share(state.Candidate, state.Id, Learner.Cancel)).Succeeded();
+        var shared = await database.MockShareLinks.FindShared(key, Learner.Cancel);
         Assert.Empty(await database.MockDocuments.Load(shared!, cancel: Learner.Cancel));
     }
 
@@ -61,8 +62,8 @@ public abstract class SecretTests(Database database)
     {
         var state = await Round.WithPartner(database);
         await state.Clock(MockEventKind.Started);
-        Assert.Equal(MockOutcome.Succeeded, await state.AddEvent(MockRole.Interviewer, MockEventKind.Marked, Mark));
-        Assert.NotNull((await state.Write(MockRole.Interviewer, MockDocument.Private, Thought)).Value);
+        (await state.AddEvent(MockRole.Interviewer, MockEventKind.Marked, Mark)).Succeeded();
+        (await state.Write(MockRole.Interviewer, MockDocument.Private, Thought)).Succeeded();
         return state;
     }
 

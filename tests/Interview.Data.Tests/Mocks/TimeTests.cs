@@ -63,7 +63,7 @@ public sealed class TimeTests
 
     private static MockTimes At(int now, params (int At, MockEventKind Kind, string Text)[] past)
     {
-        var events = past.Select((one, index) => new MockEvent(
+        var events = past.Select((one, index) => new StoredMockEvent(
             index + 1, Start.AddMinutes(one.At), MockRole.Interviewer, one.Kind, one.Text));
         var session = new MockSession(
             Guid.Empty,
@@ -76,7 +76,7 @@ public sealed class TimeTests
             ScheduledFor: null,
             CreatedAt: Start,
             ShareKey: null,
-            Events: [.. events]);
+            Events: [.. events.Select(MockEventFormat.Parse)]);
         return MockTimes.Compute(session, Start.AddMinutes(now));
     }
 }

@@ -1,5 +1,6 @@
 using Interview.Data.Mocks;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Mocks.Sessions;
 using Microsoft.EntityFrameworkCore;
 
@@ -40,7 +41,7 @@ public abstract class VersionTests(Database database)
         var state = await Round.Alone(database);
         await state.Clock(MockEventKind.Started);
         await Write(state, "Aliases");
-        Assert.Equal(MockOutcome.Succeeded, await state.AddEvent(MockRole.Interviewer, MockEventKind.Stage, "1"));
+        (await state.AddEvent(MockRole.Interviewer, MockEventKind.Stage, "1")).Succeeded();
 
         await Write(state, "Aliases: yes", "Aliases: yes!");
 
@@ -79,8 +80,8 @@ public abstract class VersionTests(Database database)
         await Write(state, Notes, "Oops");
         var lost = Assert.Single(await Versions(state, MockRole.Candidate));
         Assert.Empty(await Versions(state, MockRole.Interviewer));
-        Assert.Equal(new(MockOutcome.WrongRole), await Restore(state, state.Interviewer, lost.Number));
-        Assert.Equal(new(MockOutcome.NotFound), await Restore(state, state.Candidate, lost.Number + 100));
+        Assert.IsType<MockRefusal.WrongRole>((await Restore(state, state.Interviewer, lost.Number)).Refusal);
+        Assert.IsType<Refusal.NotFound>((await Restore(state, state.Candidate, lost.Number + 100)).Refusal);
 
         await Restore(state, state.Candidate, lost.Number);
 
@@ -112,7 +113,7 @@ public abstract class VersionTests(Database database)
         }
     }
 
-    private Task<MockCommandResult<DocumentText>> Restore(Round state, Guid person, int version) =>
+    private Task<Result<DocumentText>> Restore(Round state, Guid person, int version) =>
         database.MockDocuments.Restore(person, state.Id, MockDocument.Notes, version, Learner.Cancel);
 
     private async Task<IEnumerable<string>> Versions(Round state, MockDocument paper = MockDocument.Notes) =>

@@ -2,7 +2,6 @@ using Interview.Data.Emails;
 using Interview.Data.Hiring.Assessing;
 using Interview.Data.Hiring.Messages;
 using Interview.Data.Hiring.Webhooks;
-using Interview.Data.Mocks;
 using Interview.Data.Outages;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Formats;
@@ -123,7 +122,7 @@ public abstract class IdleHeartbeatTests(Database database) : IAsyncLifetime
         var attempt = await StartAttempt();
         var round = await Round.Alone(database);
         await round.Clock(MockEventKind.Started);
-        Assert.Equal(MockOutcome.Succeeded, await abandoned.AddEvent(MockRole.Candidate, MockEventKind.Said, "Back"));
+        (await abandoned.AddEvent(MockRole.Candidate, MockEventKind.Said, "Back")).Succeeded();
 
         await Pass(Hour);
         await Restart();

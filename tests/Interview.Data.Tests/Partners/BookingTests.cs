@@ -1,7 +1,9 @@
 using Interview.Data.Partners;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Mocks.Sessions;
 using Microsoft.Extensions.DependencyInjection;
+
 using static Interview.Data.Tests.Partners.Club;
 
 namespace Interview.Data.Tests.Partners;
@@ -51,7 +53,7 @@ public abstract class BookingTests(Database database)
         club.AdvanceTo(9 + hours, minutes: 1);
         await club.Tick();
 
-        Assert.Equal(MatchOutcome.Ended, await club.Accept(ben, first));
+        Assert.IsType<MatchRefusal.Ended>((await club.Accept(ben, first)).Refusal);
         Assert.Equal(
             (await club.Open(cy)).Single(summary => summary.Kind == MatchOrigin.Paired).Id,
             (await club.Open(ana)).Single().Id);
@@ -74,8 +76,8 @@ public abstract class BookingTests(Database database)
 
         Assert.Equal(new[] { busy, other, idle }.Order(), questions.Keys.Order());
         Assert.Equal([cy], second.Select(letter => letter.User));
-        Assert.Equal(MatchOutcome.Succeeded, await club.Accept(busy, questions[busy]));
-        Assert.Equal(MatchOutcome.Ended, await club.Accept(idle, questions[idle]));
+        (await club.Accept(busy, questions[busy])).Succeeded();
+        Assert.IsType<MatchRefusal.Ended>((await club.Accept(idle, questions[idle])).Refusal);
         Assert.Equal([MatchState.Agreed], (await club.Open(cy)).Select(match => match.State));
         var both = await Task.WhenAll((await club.Open(busy)).Select(match => club.View(busy, match.Id)));
         Assert.Equal(2, both.Select(match => match.CallKey).OfType<string>().Distinct(StringComparer.Ordinal).Count());
@@ -120,7 +122,7 @@ public abstract class BookingTests(Database database)
 
         await club.StartSearch(ana, Evening + 24);
 
-        Assert.Equal(MatchOutcome.Ended, await club.Accept(ben, question));
+        Assert.IsType<MatchRefusal.Ended>((await club.Accept(ben, question)).Refusal);
     }
 
     [Fact]
@@ -130,9 +132,9 @@ public abstract class BookingTests(Database database)
         var (ana, ben, match) = await club.Pair();
         var key = (await club.Home(ben)).CalendarKey;
 
-        Assert.Equal(
-            MatchOutcome.TimeUnavailable, await club.Matches.Reschedule(ana, match, club.At(Evening + 5), Cancel));
-        Assert.Equal(MatchOutcome.Succeeded, await club.Matches.Reschedule(ana, match, club.At(Evening + 24), Cancel));
+        Assert.IsType<MatchRefusal.TimeUnavailable>(
+            (await club.Matches.Reschedule(ana, match, club.At(Evening + 5), Cancel)).Refusal);
+        (await club.Matches.Reschedule(ana, match, club.At(Evening + 24), Cancel)).Succeeded();
         Assert.Empty((await club.GetService<PartnerProfiles>().FindCalendar(key, Cancel))!);
         await club.Accept(ben, match);
         var moved = (await club.GetService<PartnerProfiles>().FindCalendar(key, Cancel))!.Single();
@@ -188,8 +190,7 @@ public abstract class BookingTests(Database database)
         var third = await Miss(Evening + 216, lateCancel: true);
         Assert.Equal(club.At(Evening + 216).AddDays(14), (await club.Home(ana)).OnlyNowUntil);
         Assert.NotNull(await club.GetService<PartnerQueue>().JoinOrRenew(ana, Cancel));
-        Assert.Equal(
-            MatchOutcome.Succeeded, await club.Matches.ExplainNoShow(ana, third, NoShowReason.Connection, Cancel));
+        (await club.Matches.ExplainNoShow(ana, third, NoShowReason.Connection, Cancel)).Succeeded();
         Assert.True(await club.Home(ana) is { OnlyNowUntil: null, Record: (0, 2) });
 
         async Task<Guid> Miss(int start, bool lateCancel)

@@ -79,8 +79,7 @@ internal sealed class Club : IAsyncDisposable
     public async Task<Guid> StartSearch(Guid user, params int[] starts)
     {
         var hours = starts.SelectMany(start => new[] { At(start).DateTime, At(start + 1).DateTime });
-        Assert.Equal(
-            MatchOutcome.Succeeded, await GetService<PartnerProfiles>().SetAvailability(user, hours, "UTC", Cancel));
+        (await GetService<PartnerProfiles>().SetAvailability(user, hours, "UTC", Cancel)).Succeeded();
         await GetService<Matchmaker>().StartSearch(user, cancel: Cancel);
         _database.Clock.Advance(TimeSpan.FromMilliseconds(1)); // so that they've waited longer than the next one
         return user;
@@ -104,7 +103,7 @@ internal sealed class Club : IAsyncDisposable
 
     public async Task<MatchView> View(Guid user, Guid match) => (await Matches.Find(user, match, Cancel))!;
 
-    public Task<MatchOutcome> Accept(Guid user, Guid match) => Matches.Accept(user, match, Designs, cancel: Cancel);
+    public Task<Result<Done>> Accept(Guid user, Guid match) => Matches.Accept(user, match, Designs, cancel: Cancel);
 
     /// <summary>Books a match that the first user proposes and the second accepts.</summary>
     public async Task<Guid> Book(Guid one, Guid other, int start = Evening)
@@ -114,7 +113,7 @@ internal sealed class Club : IAsyncDisposable
         var offer = (await Home(one)).Offers[0];
         var match =
             (await GetService<Matchmaker>().StartSearch(one, (offer.Time.Start, offer.Partner.Level), Cancel))!.Value;
-        Assert.Equal(MatchOutcome.Succeeded, await Accept(other, match));
+        (await Accept(other, match)).Succeeded();
         return match;
     }
 
@@ -130,12 +129,12 @@ internal sealed class Club : IAsyncDisposable
     {
         await Rooms.Enter(candidate, match, Cancel);
         var session = (await Rooms.Enter(interviewer, match, Cancel))!.Value;
-        Assert.Equal(MockOutcome.Succeeded, await AddEvent(interviewer, session, MockEventKind.Started));
+        (await AddEvent(interviewer, session, new MockStarted())).Succeeded();
         return session;
     }
 
-    public Task<MockOutcome> AddEvent(Guid interviewer, Guid session, MockEventKind kind) =>
-        GetService<MockSessions>().Add(interviewer, session, _ => [new(MockRole.Interviewer, kind)], Cancel);
+    public Task<Result<Done>> AddEvent(Guid interviewer, Guid session, MockEvent next) =>
+        GetService<MockSessions>().Add(interviewer, session, _ => [next], Cancel);
 
     public Task<MockSession?> Session(Guid user, Guid session) =>
         GetService<MockSessions>().Find(user, session, Cancel);

@@ -1,7 +1,9 @@
 using Interview.Data.Mocks;
 using Interview.Data.Partners;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Mocks.Sessions;
+
 using static Interview.Data.Tests.Partners.Club;
 
 namespace Interview.Data.Tests.Partners;
@@ -25,11 +27,11 @@ public abstract class MeetingTests(Database database)
         Assert.Null(await club.Rooms.Enter(ana, match, Cancel));
         club.AdvanceTo(Evening, minutes: -10);
         var first = (await club.Rooms.Enter(ana, match, Cancel))!.Value;
-        Assert.Equal(MockOutcome.WrongState, await club.AddEvent(ana, first, MockEventKind.Started));
+        Assert.IsType<MockRefusal.WrongState>((await club.AddEvent(ana, first, new MockStarted())).Refusal);
 
         club.AdvanceTo(Evening, late);
         Assert.Equal(late > 5, (await club.View(ana, match)).IsPartnerLate);
-        await club.AddEvent(ana, await club.Start(ana, ben, match), MockEventKind.Ended);
+        await club.AddEvent(ana, await club.Start(ana, ben, match), new MockEnded(MockRole.Interviewer));
         var second = await club.Start(ben, ana, match);
 
         Assert.Equal(
@@ -97,7 +99,7 @@ public abstract class MeetingTests(Database database)
         var (ana, ben, match) = await club.Pair();
         club.AdvanceTo(Evening);
         var session = await club.Start(ana, ben, match);
-        Assert.Equal(MockOutcome.Succeeded, await club.AddEvent(ana, session, MockEventKind.Paused));
+        (await club.AddEvent(ana, session, new ClockPaused())).Succeeded();
         club.AdvanceTo(Evening, 2);
         await club.Rooms.RecordHeartbeat(ben, match, Cancel);
 
@@ -112,7 +114,7 @@ public abstract class MeetingTests(Database database)
         await using var club = await Open(database);
         var (ana, ben, match) = await club.Pair();
         club.AdvanceTo(Evening);
-        await club.AddEvent(ana, await club.Start(ana, ben, match), MockEventKind.Ended);
+        await club.AddEvent(ana, await club.Start(ana, ben, match), new MockEnded(MockRole.Interviewer));
 
         await club.Rooms.Leave(ben, match, Cancel);
 
@@ -130,14 +132,13 @@ public abstract class MeetingTests(Database database)
         var feedback = club.GetService<MatchFeedback>();
         club.AdvanceTo(Evening);
         var session = await club.Start(ana, ben, match);
-        Assert.Equal(MatchOutcome.FeedbackNotDue, await feedback.Send(ana, match, Feedback, Cancel));
-        await club.AddEvent(ana, session, MockEventKind.Ended);
-        Assert.Equal(
-            MatchOutcome.NeedsTwoStrengths,
-            await feedback.Send(ana, match, Feedback with { Strengths = ["One"] }, Cancel));
-        Assert.Equal(MatchOutcome.Succeeded, await feedback.Send(ana, match, Feedback, Cancel));
-        Assert.Equal(MatchOutcome.FeedbackNotDue, await feedback.Send(ana, match, Feedback, Cancel));
-        await club.AddEvent(ben, await club.Start(ben, ana, match), MockEventKind.Ended);
+        Assert.IsType<MatchRefusal.FeedbackNotDue>((await feedback.Send(ana, match, Feedback, Cancel)).Refusal);
+        await club.AddEvent(ana, session, new MockEnded(MockRole.Interviewer));
+        Assert.IsType<MatchRefusal.NeedsTwoStrengths>(
+            (await feedback.Send(ana, match, Feedback with { Strengths = ["One"] }, Cancel)).Refusal);
+        (await feedback.Send(ana, match, Feedback, Cancel)).Succeeded();
+        Assert.IsType<MatchRefusal.FeedbackNotDue>((await feedback.Send(ana, match, Feedback, Cancel)).Refusal);
+        await club.AddEvent(ben, await club.Start(ben, ana, match), new MockEnded(MockRole.Interviewer));
         club.AdvanceTo(Evening + 24, minutes: -1);
         await club.Tick();
         Assert.Null((await club.View(ben, match)).Feedback);

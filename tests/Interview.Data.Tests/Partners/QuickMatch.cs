@@ -24,19 +24,15 @@ internal sealed class QuickMatch(IServiceProvider services)
         Assert.Null(await GetService<PartnerProfiles>().Save(candidate, profile, Cancel));
         await GetService<PartnerQueue>().JoinOrRenew(interviewer, Cancel);
         var match = (await GetService<PartnerQueue>().JoinOrRenew(candidate, Cancel))!.Match!.Value;
-        Assert.Equal(
-            MatchOutcome.Succeeded,
-            await GetService<Matches>().Accept(interviewer, match, ["url-shortener"], cancel: Cancel));
-        Assert.Equal(
-            MatchOutcome.Succeeded,
-            await GetService<Matches>().Accept(candidate, match, ["url-shortener"], cancel: Cancel));
+        (await GetService<Matches>().Accept(interviewer, match, ["url-shortener"], cancel: Cancel)).Succeeded();
+        (await GetService<Matches>().Accept(candidate, match, ["url-shortener"], cancel: Cancel)).Succeeded();
         await GetService<MatchRooms>().Enter(candidate, match, Cancel);
         var session = (await GetService<MatchRooms>().Enter(interviewer, match, Cancel))!.Value;
-        Assert.Equal(MockOutcome.Succeeded, await GetService<MockSessions>().Add(
+        (await GetService<MockSessions>().Add(
             interviewer,
             session,
-            _ => [new(MockRole.Interviewer, MockEventKind.Started), new(MockRole.Interviewer, MockEventKind.Ended)],
-            Cancel));
+            _ => [new MockStarted(), new MockEnded(MockRole.Interviewer)],
+            Cancel)).Succeeded();
         await GetService<MatchUpkeep>().Advance(Cancel);
         return match;
     }

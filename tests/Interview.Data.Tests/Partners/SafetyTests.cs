@@ -9,6 +9,7 @@ using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Hiring;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Mocks.Sessions;
+
 using static Interview.Data.Tests.Partners.Club;
 
 namespace Interview.Data.Tests.Partners;
@@ -59,9 +60,8 @@ public abstract class SafetyTests(Database database)
         Assert.Null(await club.Matches.Find(eve, match, Cancel));
         Assert.Null(await club.Rooms.Enter(eve, match, Cancel));
         Assert.Null(await club.GetService<MockInvitations>().Join(eve, session.InviteKey!, Cancel));
-        Assert.Equal(
-            MatchOutcome.NotFound,
-            await club.GetService<PartnerReports>().Send(eve, match, ReportReason.Rude, "", Cancel));
+        Assert.IsType<Refusal.NotFound>(
+            (await club.GetService<PartnerReports>().Send(eve, match, ReportReason.Rude, "", Cancel)).Refusal);
         Assert.Equal(MatchState.Agreed, (await club.View(ana, match)).State);
     }
 
@@ -114,9 +114,9 @@ public abstract class SafetyTests(Database database)
 
         var match = await club.Book(ana, ben);
 
-        Assert.Equal(MatchOutcome.InvalidLink, await club.Matches.SetLink(ana, match, "javascript:alert(1)", Cancel));
-        Assert.Equal(
-            MatchOutcome.Succeeded, await club.Matches.SetLink(ana, match, "https://meet.example/abc", Cancel));
+        Assert.IsType<MatchRefusal.InvalidLink>(
+            (await club.Matches.SetLink(ana, match, "javascript:alert(1)", Cancel)).Refusal);
+        (await club.Matches.SetLink(ana, match, "https://meet.example/abc", Cancel)).Succeeded();
         Assert.Equal("https://meet.example/abc", (await club.View(ben, match)).Link);
     }
 
@@ -126,8 +126,8 @@ public abstract class SafetyTests(Database database)
         await using var club = await Open(database);
         var (ana, _, match) = await club.Pair();
 
-        Assert.Equal(
-            MatchOutcome.LinksNotAllowed, await club.Matches.SetLink(ana, match, "https://meet.example/abc", Cancel));
+        Assert.IsType<MatchRefusal.LinksNotAllowed>(
+            (await club.Matches.SetLink(ana, match, "https://meet.example/abc", Cancel)).Refusal);
     }
 
     [Theory]
@@ -204,17 +204,15 @@ public abstract class SafetyTests(Database database)
         Assert.Null(await club.GetService<PartnerQueue>().JoinOrRenew(hal, Cancel));
         await reports.MarkRead(unread[0].Match, unread[0].By, Cancel);
         Assert.Equal(PartnerAccess.Open, (await club.Home(hal)).Access);
-        Assert.Equal(
-            MatchOutcome.AlreadyReported, await club.Matches.SetBlocked(unread[0].By, first, isBlocked: false, Cancel));
+        Assert.IsType<MatchRefusal.AlreadyReported>(
+            (await club.Matches.SetBlocked(unread[0].By, first, isBlocked: false, Cancel)).Refusal);
 
         async Task<Guid> Report(Guid reporter, int start)
         {
             var match = await club.Book(hal, reporter, start);
             club.AdvanceTo(start);
             var session = await club.Start(hal, reporter, match);
-            Assert.Equal(
-                MatchOutcome.Succeeded,
-                await reports.Send(reporter, match, ReportReason.Soliciting, "Sold a course", Cancel));
+            (await reports.Send(reporter, match, ReportReason.Soliciting, "Sold a course", Cancel)).Succeeded();
             Assert.Null(await club.Session(hal, session));
             return match;
         }
@@ -226,8 +224,7 @@ public abstract class SafetyTests(Database database)
         await using var club = await Open(database);
         var (ana, ben, match) = await club.Pair();
         var reports = club.GetService<PartnerReports>();
-        Assert.Equal(
-            MatchOutcome.Succeeded, await reports.Send(ana, match, ReportReason.Soliciting, "Sold a course", Cancel));
+        (await reports.Send(ana, match, ReportReason.Soliciting, "Sold a course", Cancel)).Succeeded();
 
         await database.Data.Delete(ben, Cancel);
 
@@ -243,7 +240,7 @@ public abstract class SafetyTests(Database database)
         await using var club = await Open(database);
         var (ana, ben, match) = await club.Pair();
         await HoldFirstSession(club, ana, ben, match);
-        Assert.Equal(MatchOutcome.Succeeded, await club.GetService<MatchFeedback>().Send(ana, match, Feedback, Cancel));
+        (await club.GetService<MatchFeedback>().Send(ana, match, Feedback, Cancel)).Succeeded();
 
         await database.Data.Delete(ana, Cancel);
         club.AdvanceTo(Evening + 25);
@@ -262,23 +259,24 @@ public abstract class SafetyTests(Database database)
         var (ana, ben, match) = await club.Pair();
         await HoldFirstSession(club, ana, ben, match);
 
-        MatchOutcome[] outcomes = isSentBeforeReport ? [await Send(), await Report()] : [await Report(), await Send()];
-        Assert.Equal([MatchOutcome.Succeeded, MatchOutcome.Succeeded], outcomes);
+        Result<Done>[] outcomes = isSentBeforeReport ? [await Send(), await Report()] : [await Report(), await Send()];
+        Assert.All(outcomes, outcome => outcome.Succeeded());
         club.AdvanceTo(Evening + 25);
         await club.Tick();
 
         Assert.Single(await database.Data.Export(ana)["feedback to partners"].ToListAsync(Cancel));
         Assert.Empty(await club.GetService<MatchFeedback>().ListReceived(ben, Cancel));
 
-        Task<MatchOutcome> Send() => club.GetService<MatchFeedback>().Send(ana, match, Feedback, Cancel);
-        Task<MatchOutcome> Report() =>
+        Task<Result<Done>> Send() => club.GetService<MatchFeedback>().Send(ana, match, Feedback, Cancel);
+        Task<Result<Done>> Report() =>
             club.GetService<PartnerReports>().Send(ben, match, ReportReason.Soliciting, "", Cancel);
     }
 
     private static async Task HoldFirstSession(Club club, Guid interviewer, Guid candidate, Guid match)
     {
         club.AdvanceTo(Evening);
-        await club.AddEvent(interviewer, await club.Start(interviewer, candidate, match), MockEventKind.Ended);
+        var session = await club.Start(interviewer, candidate, match);
+        await club.AddEvent(interviewer, session, new MockEnded(MockRole.Interviewer));
     }
 }
 

@@ -20,7 +20,7 @@ public abstract partial class RestoreTests
     {
         var round = await Round.Alone(database);
         await round.Clock(MockEventKind.Started, MockEventKind.Ended);
-        var (_, link) = await database.MockShareLinks.Share(round.Candidate, round.Id, isShared: true, Cancel);
+        var link = (await database.MockShareLinks.Share(round.Candidate, round.Id, Cancel)).Succeeded();
         var chat = $"/mock/sessions/{round.Id}#say";
         await database.Drafts.Write(round.Candidate, chat, new("Unsent", 0), Cancel);
         var backup = await BackUp();

@@ -121,12 +121,12 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
         var user = round.Candidate;
         await round.Clock(MockEventKind.Started, MockEventKind.Ended);
         await database.Register(user);
-        var (_, link) = await database.MockShareLinks.Share(user, round.Id, isShared: true, Cancel);
+        var link = (await database.MockShareLinks.Share(user, round.Id, Cancel)).Succeeded();
         var passkey = new UserPasskeyInfo([7], [1], database.Clock.Now, 0, [], true, true, true, [2], [3]);
         await database.Change(user, (users, account) => users.AddOrUpdatePasskeyAsync(account, passkey));
         await database.Change(user, (users, account) => users.AddLoginAsync(account, new("GitHub", "1", null)));
         var backup = await BackUp();
-        await database.MockShareLinks.Share(user, round.Id, isShared: false, Cancel);
+        await database.MockShareLinks.Revoke(user, round.Id, Cancel);
         await database.Change(user, (users, account) => users.RemovePasskeyAsync(account, [7]));
         await database.Change(user, (users, account) => users.RemoveLoginAsync(account, "GitHub", "1"));
         await database.Change(user, (users, account) => users.RemovePasswordAsync(account));

@@ -173,13 +173,13 @@ internal sealed partial class Tour(IServiceProvider services)
         var mocks = GetService<MockSessions>();
         var running = await mocks.Create(_owner, Mock, InterviewLevel.Senior, 45, partner: null, Cancel);
         var over = await mocks.Create(_owner, Mock, InterviewLevel.Senior, 45, partner: null, Cancel);
-        await Note(running, MockEventKind.Started);
+        await Note(running, new MockStarted());
         await GetService<MockDocuments>()
             .Write(_owner, over, MockDocument.Sizing, "writes = 6M / day", basedOn: null, Cancel);
-        await Note(over, MockEventKind.Started, MockEventKind.Ended);
+        await Note(over, new MockStarted(), new MockEnded(MockRole.Interviewer));
         var exercise = GetService<QuestionBank>().Exercises[0];
         var coding = await mocks.Create(_owner, exercise.Id, InterviewLevel.Senior, 30, partner: null, Cancel);
-        await Note(coding, MockEventKind.Started);
+        await Note(coding, new MockStarted());
         Assert.Null(await GetService<TimedExercises>().Submit(_owner, coding, exercise.Mistakes[0].Code, Cancel));
         _samples["/mock/sessions/{}"] = [$"/mock/sessions/{running}", $"/mock/sessions/{coding}"];
         _samples["/mock/sessions/{}/run"] = [$"/mock/sessions/{over}/run"];
@@ -193,12 +193,11 @@ internal sealed partial class Tour(IServiceProvider services)
         _samples["/partners/{}"] = [$"/partners/{match}"];
     }
 
-    private async Task Note(Guid interview, params MockEventKind[] kinds)
+    private async Task Note(Guid interview, params MockEvent[] events)
     {
-        foreach (var kind in kinds)
+        foreach (var next in events)
         {
-            Assert.Equal(MockOutcome.Succeeded, await GetService<MockSessions>().Add(
-                _owner, interview, _ => [new(MockRole.Interviewer, kind)], Cancel));
+            (await GetService<MockSessions>().Add(_owner, interview, _ => [next], Cancel)).Succeeded();
         }
     }
 

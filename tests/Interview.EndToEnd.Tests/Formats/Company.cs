@@ -216,13 +216,12 @@ internal sealed class Company(IServiceProvider services)
     {
         var mocks = GetService<MockSessions>();
         var id = await mocks.Create(user, "url-shortener", InterviewLevel.Senior, 45, partner: null, Cancel);
-        Assert.Equal(MockOutcome.Succeeded, await mocks.Add(
-            user, id, _ => [new NewMockEvent(MockRole.Interviewer, MockEventKind.Started)], Cancel));
+        (await mocks.Add(user, id, _ => [new MockStarted(GradingVersion: "")], Cancel)).Succeeded();
         foreach (var text in new[] { "Written over", "Reads: 4,200/s" })
         {
             var saved =
                 await GetService<MockDocuments>().Write(user, id, MockDocument.Notes, text, basedOn: null, Cancel);
-            Assert.Equal(MockOutcome.Succeeded, saved.Outcome);
+            saved.Succeeded();
         }
     }
 

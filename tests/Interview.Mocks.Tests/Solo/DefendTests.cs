@@ -62,9 +62,9 @@ public sealed class DefendTests
         _played.Press(StepAction.Next);
         var check = _played.CreateCommand(StepAction.Next);
 
-        _played.Stored.Add(isInTime ? [SoloMock.ToMockEvent(Reply)] : []);
+        _played.Stored.Add(isInTime ? [new StepRecorded(Reply)] : []);
         Assert.Null(_played.Send(check));
-        _played.Stored.Add([SoloMock.ToMockEvent(Reply)]);
+        _played.Stored.Add([new StepRecorded(Reply)]);
 
         Assert.Equal(followUp, Spoken.FollowUp!.Ask);
     }
@@ -120,11 +120,11 @@ public sealed class DefendTests
     {
         var first = new PlayedSolo("network-partition");
         first.Finish(isRight: true);
-        var seen = first.Stored.Session.Events.Where(entry => entry.Kind == MockEventKind.Answered);
+        var seen = first.Stored.Session.Events.OfType<PromptAnswered>();
         var stored = new PlayedMock("network-partition");
         stored.Session = stored.Session with
         {
-            OtherSessions = [new OtherSession(null, [.. seen.Select(entry => MockPlace.Read(entry.Text)!)])],
+            OtherSessions = [new OtherSession(null, [.. seen.Select(entry => entry.Place)])],
         };
 
         var steps = new PlayedSolo(stored).Solo.Plan.Steps.Select(step => step.Id).ToList();

@@ -14,6 +14,7 @@ using Interview.Data.Sessions;
 using Interview.Data.Startup;
 using Interview.Data.Upgrades.FrozenReports.Grading;
 using Interview.Mocks.Reports;
+using Interview.Mocks.Sessions;
 using Interview.Mocks.Solo;
 using Interview.Mocks.Verdicts;
 using Interview.Questions.Mocks;

@@ -9,12 +9,12 @@ namespace Interview.Data.Upgrades.FrozenReports;
 /// <summary>Writes the report of a conversation, which either the rules or its participants graded.</summary>
 internal sealed class ConversationReport(OldMock oldMock)
 {
-    private readonly OldReviewLog _log = new(oldMock.Session.Events);
+    private readonly OldReviewLog _log = new(oldMock.Events);
 
     public FrozenReport Write()
     {
         var isGradedByRules = oldMock.Session.IsAlone
-            && !oldMock.Session.Events.Any(mockEvent => mockEvent.Kind == MockEventKind.Marked);
+            && !oldMock.Events.Any(mockEvent => mockEvent.Kind == MockEventKind.Marked);
         var verdict = isGradedByRules ? MockVerdict.Load(oldMock, _log) : null;
         var stages = new StageSections(oldMock, verdict?.Review);
         var (headline, results) = verdict is null ? DescribeGrades(stages) : DescribeVerdict(verdict);

@@ -9,10 +9,10 @@ namespace Interview.Data.Upgrades.FrozenReports;
 internal static partial class CritiqueText
 {
     /// <summary>Returns null if the session has no review, or only a reply in one piece.</summary>
-    public static string? Rewrite(MockState state)
+    public static string? Rewrite(MockState state, IEnumerable<StoredMockEvent> events)
     {
         // A critique that was already rewritten has no marks, not even an empty list.
-        if (new OldReviewLog(state.Session.Events).Model is not { Marks: not null } review)
+        if (new OldReviewLog(events).Model is not { Marks: not null } review)
         {
             return null;
         }

@@ -14,25 +14,25 @@ internal sealed class MockConversion
     /// <summary>Since data format 7, no built-in interviewer has taken over after this remark.</summary>
     private const string PartnerLeftRemark = "Talk: Your partner's gone.";
 
-    public MockConversion(MockState state)
+    public MockConversion(MockState state, IReadOnlyList<StoredMockEvent> events)
     {
         var session = state.Session;
         LastEventAt = session.Events[^1].At;
-        if (CritiqueText.Rewrite(state) is { } critique)
+        if (CritiqueText.Rewrite(state, events) is { } critique)
         {
-            AddedEvents.Add(ReviewLog.CreateEvent(new Critique(critique)));
+            AddedEvents.Add(new CritiqueAdded(new Critique(critique)));
         }
 
         MockResult? unfinishedResult = null;
-        if (StepsReport.IsFormat7(session))
+        if (StepsReport.IsFormat7(events))
         {
-            var steps = new StepsReport(state);
+            var steps = new StepsReport(state, events);
             Report = steps.Write();
             unfinishedResult = steps.SumUpUnfinished();
         }
-        else if (NeedsEarlierRules(new OldMock(state)))
+        else if (NeedsEarlierRules(new OldMock(state, events)))
         {
-            Report = new ConversationReport(new OldMock(state)).Write();
+            Report = new ConversationReport(new OldMock(state, events)).Write();
         }
 
         if (Report is null)
@@ -42,19 +42,19 @@ internal sealed class MockConversion
 
         if (!session.IsEnded)
         {
-            AddedEvents.Add(new NewMockEvent(MockRole.Interviewer, MockEventKind.Ended));
+            AddedEvents.Add(new MockEnded(MockRole.Interviewer));
         }
 
-        if ((unfinishedResult ?? RewriteResult(session)) is { } result)
+        if ((unfinishedResult ?? RewriteResult(events)) is { } result)
         {
-            AddedEvents.Add(ReviewLog.CreateEvent(result));
+            AddedEvents.Add(new ResultRecorded(result));
         }
     }
 
     /// <summary>The report, or null if the current rules show the session as it was.</summary>
     public FrozenReport? Report { get; }
 
-    public List<NewMockEvent> AddedEvents { get; } = [];
+    public List<MockEvent> AddedEvents { get; } = [];
 
     /// <summary>The time of the added events, so that an abandoned session's clock doesn't run until today.</summary>
     public DateTimeOffset LastEventAt { get; }
@@ -71,14 +71,14 @@ internal sealed class MockConversion
 
     private static bool CanContinueWithoutPartner(OldMock oldMock) =>
         oldMock is { Session.IsEnded: false, HasEarlierRules: false }
-        && oldMock.Session.Events.Any(entry => entry is { Kind: MockEventKind.Remarked, Text: PartnerLeftRemark })
+        && oldMock.Events.Any(entry => entry is { Kind: MockEventKind.Remarked, Text: PartnerLeftRemark })
         && SoloMock.CanContinue(oldMock.Current);
 
     /// <summary>The stored result in the form that Progress and the plan read, or null if it has that form.</summary>
-    private static MockResult? RewriteResult(MockSession session)
+    private static MockResult? RewriteResult(IReadOnlyList<StoredMockEvent> events)
     {
         var prefix = $"{OldReviewLog.ResultTag} ";
-        var stored = session.Events.LastOrDefault(mockEvent =>
+        var stored = events.LastOrDefault(mockEvent =>
             mockEvent.Kind == MockEventKind.Reviewed && mockEvent.Text.StartsWith(prefix, StringComparison.Ordinal));
         if (stored is null)
         {

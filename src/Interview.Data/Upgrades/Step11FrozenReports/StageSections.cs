@@ -15,7 +15,7 @@ internal sealed class StageSections(OldMock oldMock, MockReview? review)
 
     /// <summary>A model once graded solo mocks, before they had remarks. A partner's leaving adds one.</summary>
     private bool IsGradedByModel =>
-        oldMock.Session.IsAlone && oldMock.Session.Events.All(mockEvent => mockEvent.Kind != MockEventKind.Remarked);
+        oldMock.Session.IsAlone && oldMock.Events.All(mockEvent => mockEvent.Kind != MockEventKind.Remarked);
 
     public IEnumerable<FrozenSection> List() => ListGraded().Select(Describe);
 
@@ -124,7 +124,7 @@ internal sealed class StageSections(OldMock oldMock, MockReview? review)
         var place = new MockPlace(oldMock.LastStage, number);
         var prediction = string.Join('\n', ListPredictions(place));
         var hasShownPrediction = prediction.Length > 0 && (oldMock.HasEarlierRules || !oldMock.Session.IsAlone);
-        if (!hasShownPrediction && !oldMock.Session.Has(MockEventKind.Answered, place))
+        if (!hasShownPrediction && !oldMock.Session.WasAnswered(place))
         {
             yield break;
         }

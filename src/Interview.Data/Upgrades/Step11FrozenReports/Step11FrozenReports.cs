@@ -42,13 +42,19 @@ internal sealed class Step11FrozenReports(ILogger<Step11FrozenReports> log, Ques
 
     private static async Task Convert(InterviewDb db, QuestionBank bank, Guid id, CancellationToken cancel)
     {
+        var events = await db.MockEvents
+            .Where(row => row.SessionId == id)
+            .OrderBy(row => row.Number)
+            .Select(row => new StoredMockEvent(row.Number, row.At, row.By, row.Kind, row.Text))
+            .ToListAsync(cancel);
+
         // A timed exercise has no mock, and stores its own verdicts.
-        if (await Load(db, bank, id, cancel) is not { } state)
+        if (await Load(db, bank, id, events, cancel) is not { } state)
         {
             return;
         }
 
-        var conversion = new MockConversion(state);
+        var conversion = new MockConversion(state, events);
         if (conversion is { Report: null, AddedEvents.Count: 0 })
         {
             return;
@@ -58,15 +64,7 @@ internal sealed class Step11FrozenReports(ILogger<Step11FrozenReports> log, Ques
         foreach (var added in conversion.AddedEvents)
         {
             number++;
-            db.MockEvents.Add(new MockEventRow
-            {
-                SessionId = id,
-                Number = number,
-                At = conversion.LastEventAt,
-                By = added.By,
-                Kind = added.Kind,
-                Text = added.Text,
-            });
+            db.MockEvents.Add(MockEventRow.Of(id, added with { Number = number, At = conversion.LastEventAt }));
         }
 
         var report = conversion.Report?.Serialize();
@@ -75,14 +73,10 @@ internal sealed class Step11FrozenReports(ILogger<Step11FrozenReports> log, Ques
             cancel);
     }
 
-    private static async Task<MockState?> Load(InterviewDb db, QuestionBank bank, Guid id, CancellationToken cancel)
+    private static async Task<MockState?> Load(
+        InterviewDb db, QuestionBank bank, Guid id, List<StoredMockEvent> events, CancellationToken cancel)
     {
         var row = await db.MockSessions.SingleAsync(row => row.Id == id, cancel);
-        var events = await db.MockEvents
-            .Where(eventRow => eventRow.SessionId == id)
-            .OrderBy(eventRow => eventRow.Number)
-            .Select(eventRow => new MockEvent(eventRow.Number, eventRow.At, eventRow.By, eventRow.Kind, eventRow.Text))
-            .ToListAsync(cancel);
         var documents = await db.MockPapers
             .Where(paper => paper.SessionId == id && paper.Paper != MockDocument.Private)
             .ToDictionaryAsync(paper => paper.Paper, paper => new DocumentText(paper.Text, paper.Number), cancel);
@@ -98,7 +92,7 @@ internal sealed class Step11FrozenReports(ILogger<Step11FrozenReports> log, Ques
             row.ScheduledFor,
             row.CreatedAt,
             row.ShareKey,
-            [.. events]);
+            [.. events.Select(MockEventFormat.Parse)]);
         return MockState.Of(bank, session with { Snapshot = snapshots[id] }, documents);
     }
 }

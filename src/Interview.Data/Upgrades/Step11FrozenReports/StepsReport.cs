@@ -18,19 +18,22 @@ namespace Interview.Data.Upgrades.FrozenReports;
 internal sealed class StepsReport
 {
     private readonly SoloMock _solo;
+    private readonly List<StoredMockEvent> _events;
     private readonly ILookup<string, JsonNode> _storedByStep;
 
-    public StepsReport(MockState mockState)
+    public StepsReport(MockState mockState, IReadOnlyList<StoredMockEvent> stored)
     {
         var session = mockState.Session;
-        _storedByStep = session.Events.Where(mockEvent => mockEvent.Kind == MockEventKind.Step)
+        _storedByStep = stored.Where(mockEvent => mockEvent.Kind == MockEventKind.Step)
             .Select(mockEvent => JsonNode.Parse(mockEvent.Text)!)
             .TakeWhile(json => (string?)json["type"] != "redo")
             .ToLookup(json => (string)json["step"]!, StringComparer.Ordinal);
 
         // The current steps have no such event.
-        var events = session.Events.RemoveAll(mockEvent =>
+        _events = [.. stored];
+        _events.RemoveAll(mockEvent =>
             mockEvent.Kind == MockEventKind.Step && IsWordedFollowUp(JsonNode.Parse(mockEvent.Text)!));
+        var events = _events.Select(MockEventFormat.Parse).ToImmutableArray();
         var documents = Enum.GetValues<MockDocument>().ToDictionary(kind => kind, mockState.GetDocument);
         _solo = SoloMock.Of(MockState.Of(mockState.Bank, session with { Events = events }, documents))!;
     }
@@ -43,13 +46,13 @@ internal sealed class StepsReport
 
     private ImmutableArray<bool?> Results => [.. ScoredSteps.SelectMany(ListResults)];
 
-    public static bool IsFormat7(MockSession session) => session.Events.Any(mockEvent =>
+    public static bool IsFormat7(IEnumerable<StoredMockEvent> events) => events.Any(mockEvent =>
         mockEvent.Kind == MockEventKind.Planned && (bool?)JsonNode.Parse(mockEvent.Text)!["hasDefend"] != true);
 
     public FrozenReport Write()
     {
         var score = FormatScore(Results);
-        var old = new OldMock(MockState);
+        var old = new OldMock(MockState, _events);
         var stages = new StageSections(old, review: null);
         var earlierGrades = stages.ListGraded().SelectMany(stage => stage.Points).SelectMany(stages.DescribeGrades);
         var answers = SoloTranscript.List(_solo).Select(entry => new FrozenLine("", entry.Question, entry.Answer))

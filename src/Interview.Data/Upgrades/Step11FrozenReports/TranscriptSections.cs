@@ -23,9 +23,10 @@ internal sealed class TranscriptSections(OldMock oldMock)
 
     private IEnumerable<OldLine> ListClaims()
     {
-        foreach (var claimed in oldMock.Session.Events.Where(mockEvent => mockEvent.Kind == MockEventKind.Claimed))
+        foreach (var claimed in oldMock.Events.Where(mockEvent => mockEvent.Kind == MockEventKind.Claimed))
         {
-            if (DesignClaimResult.Parse(oldMock.Current.Bank, claimed.Text) is not { } result)
+            if (MockEventFormat.Parse(claimed) is not ClaimTested tested
+                || DesignClaimResult.Find(oldMock.Current.Bank, tested) is not { } result)
             {
                 continue;
             }
@@ -38,9 +39,9 @@ internal sealed class TranscriptSections(OldMock oldMock)
         }
     }
 
-    private string DescribeFix(MockEvent repaired)
+    private string DescribeFix(StoredMockEvent repaired)
     {
-        if (FixChoice.Parse(oldMock.Script, repaired) is { } choice)
+        if (MockEventFormat.Parse(repaired) is FixChosen chosen && FixChoice.Find(oldMock.Script, chosen) is { } choice)
         {
             return $"{choice.Text}. ({choice.Outcome})";
         }

@@ -1,6 +1,4 @@
 using System.Collections.Immutable;
-using Interview.Data.Mocks;
-using Interview.Judge;
 using Interview.Mocks.Sessions;
 using Interview.Questions;
 using Interview.Questions.Kinds.Code;
@@ -21,15 +19,14 @@ public sealed record TimedExercise(MockSession Session, CodeQuestion Exercise)
     private const int CodingStage = 0;
 
     /// <summary>The events that are attempts, in order.</summary>
-    public ImmutableArray<MockEvent> Attempts { get; } =
-        [.. Session.Events.Where(mockEvent => mockEvent.Kind == MockEventKind.Judged)];
+    public ImmutableArray<CodeJudged> Attempts { get; } = [.. Session.Events.OfType<CodeJudged>()];
 
     /// <summary>The first attempt that passed the judge, or null.</summary>
-    public MockEvent? PassingAttempt =>
-        Attempts.FirstOrDefault(mockEvent => CodingAttempt.Read(mockEvent).Verdict == Verdict.Holds);
+    public CodeJudged? PassingAttempt =>
+        Attempts.FirstOrDefault(judged => judged.Attempt.Verdict == AttemptVerdict.Holds);
 
     /// <summary>How many hints were given.</summary>
-    public int Hints => Session.Events.Count(mockEvent => mockEvent.Kind == MockEventKind.Answered);
+    public int Hints => Session.Events.OfType<PromptAnswered>().Count();
 
     /// <summary>Whether the session is in its coding stage.</summary>
     public bool IsCoding => Session is { IsStarted: true, IsEnded: false, Stage: CodingStage };
@@ -68,12 +65,12 @@ public sealed record TimedExercise(MockSession Session, CodeQuestion Exercise)
     }
 
     /// <summary>The events for a timed exercise's button. Empty if the click came too late.</summary>
-    internal IEnumerable<NewMockEvent> CreateEvents(string? act, string words) => act switch
+    internal IEnumerable<MockEvent> CreateEvents(string? act, string words) => act switch
     {
-        "say" => [new(Session.Role, MockEventKind.Said, words)],
+        "say" => [new MessageSent(Session.Role, words)],
         "hint" when Hints < Exercise.Hints.Length && IsCoding =>
-            [new(MockRole.Interviewer, MockEventKind.Answered, $"{new MockPlace(CodingStage, Hints)}")],
-        "next" when IsCoding => [new(MockRole.Interviewer, MockEventKind.Stage, $"{FollowUpStage}")],
+            [new PromptAnswered(new MockPlace(CodingStage, Hints))],
+        "next" when IsCoding => [new StageStarted(FollowUpStage)],
         _ => [],
     };
 }

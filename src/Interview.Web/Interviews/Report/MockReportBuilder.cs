@@ -58,7 +58,7 @@ internal sealed class MockReportBuilder(
 
         ReportedStage BuildStage(MockStage stage, int number) => new(
             stage,
-            session.Events.FirstOrDefault(mockEvent => mockEvent.Stage == number)?.At,
+            session.Events.OfType<StageStarted>().FirstOrDefault(started => started.Stage == number)?.At,
             times.Stages.GetValueOrDefault(number),
             StageDurations.GetPlanned(mock, session, stage),
             [.. stage.Rubric.Select((text, index) => BuildPoint(new MockPlace(number, index), text))],
@@ -85,9 +85,9 @@ internal sealed class MockReportBuilder(
         List<(int Stage, MockEvent Event)> eventsWithStage = [];
         foreach (var mockEvent in events)
         {
-            if (mockEvent.Stage is { } enteredStage)
+            if (mockEvent is StageStarted started)
             {
-                stage = enteredStage;
+                stage = started.Stage;
             }
 
             eventsWithStage.Add((stage, mockEvent));
@@ -108,7 +108,7 @@ internal sealed class MockReportBuilder(
         {
             var place = new MockPlace(stage, index);
             var prediction = string.Join('\n', ListPredictions(state, index));
-            if (prediction.Length == 0 && !state.Session.Has(MockEventKind.Answered, place))
+            if (prediction.Length == 0 && !state.Session.WasAnswered(place))
             {
                 continue;
             }
@@ -129,17 +129,15 @@ internal sealed class MockReportBuilder(
         bool IsReply(TranscriptLine line) =>
             line.IsCandidates && line.RepliesTo?.Cue == new Cue(CueKind.Curveball, drill);
 
-        // A prediction's text starts with its drill's place and a space.
         bool IsPrediction(TranscriptLine line) =>
-            line.Event.Kind == MockEventKind.Predicted
-            && MockPlace.Read(line.Event.Text.Split(' ')[0]) == new MockPlace(state.LastStage, drill);
+            line.Event is RunPredicted predicted && predicted.Place == new MockPlace(state.LastStage, drill);
     }
 
     private IEnumerable<BrokenClaim> ListBrokenClaims(IEnumerable<MockEvent> events)
     {
-        foreach (var mockEvent in events.Where(mockEvent => mockEvent.Kind == MockEventKind.Claimed))
+        foreach (var tested in events.OfType<ClaimTested>())
         {
-            var result = DesignClaimResult.Parse(bank, mockEvent.Text);
+            var result = DesignClaimResult.Find(bank, tested);
             if (result?.Run is { } run)
             {
                 yield return new BrokenClaim(result.Claim.Says, run);

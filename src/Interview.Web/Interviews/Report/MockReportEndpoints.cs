@@ -54,11 +54,12 @@ internal static class MockReportEndpoints
             return TypedResults.NotFound();
         }
 
-        var givenGrade = new NewMockEvent(session.Role, MockEventKind.Marked, $"{point} {grade}");
-        var outcome = await sessions.Add(user, id, _ => [givenGrade]);
-        return outcome == MockOutcome.Succeeded
-            ? TypedResults.LocalRedirect($"{GetUrl(id)}#{StageIds.GetSlug(mock.Stages[point.Stage])}")
-            : MockRefusals.ToConflict(outcome);
+        var givenGrade = new PointGraded(session.Role, point, MockGrades.ParseGrade(grade));
+        return await sessions.Add(user, id, _ => [givenGrade]) switch
+        {
+            Refusal refusal => refusal.ToConflict(),
+            Done => TypedResults.LocalRedirect($"{GetUrl(id)}#{StageIds.GetSlug(mock.Stages[point.Stage])}"),
+        };
     }
 
     private static async Task<IResult> Share(
@@ -75,7 +76,15 @@ internal static class MockReportEndpoints
             return TypedResults.NotFound();
         }
 
-        await links.Share(user, id, shared == "on");
+        if (shared == "on")
+        {
+            await links.Share(user, id);
+        }
+        else
+        {
+            await links.Revoke(user, id);
+        }
+
         return TypedResults.LocalRedirect($"{GetUrl(id)}#{ShareMockReportForm.Anchor}");
     }
 
@@ -87,7 +96,7 @@ internal static class MockReportEndpoints
             return TypedResults.NotFound();
         }
 
-        var outcome = await sessions.Delete(user, id);
-        return outcome == MockOutcome.Succeeded ? TypedResults.LocalRedirect("/mock") : TypedResults.NotFound();
+        var deleted = await sessions.Delete(user, id);
+        return deleted is Done ? TypedResults.LocalRedirect("/mock") : TypedResults.NotFound();
     }
 }

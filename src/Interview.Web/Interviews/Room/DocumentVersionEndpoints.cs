@@ -46,6 +46,6 @@ internal static class DocumentVersionEndpoints
         }
 
         var restored = await documents.Restore(user, id, paper, number);
-        return restored.Outcome == MockOutcome.Succeeded ? TypedResults.Ok(restored.Value) : TypedResults.NotFound();
+        return restored is DocumentText text ? TypedResults.Ok(text) : TypedResults.NotFound();
     }
 }

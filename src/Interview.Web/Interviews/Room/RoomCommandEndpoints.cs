@@ -42,19 +42,19 @@ internal static class RoomCommandEndpoints
         var papers = await documents.Load(session, cancel: cancel);
         if (session.HasSteps || FindHandler(state, command, papers, bank, time, cancel) is not { } handler)
         {
-            return MockRefusals.ToConflict(MockOutcome.WrongState);
+            return new MockRefusal.WrongState().ToConflict();
         }
 
-        var outcome = await sessions.Add(user, id, handler);
-        if (outcome != MockOutcome.Succeeded)
+        var added = await sessions.Add(user, id, handler);
+        if (added is Refusal refusal)
         {
             // Without the page's script, the browser has navigated away from the message, so the refusal includes it.
             if (command.Act == "say" && context.Request.Headers["Sec-Fetch-Mode"] == "navigate")
             {
-                return new RefusalResult(MockRefusals.Describe(outcome), command.Text);
+                return new RefusalResult(refusal.Message, command.Text);
             }
 
-            return MockRefusals.ToConflict(outcome);
+            return refusal.ToConflict();
         }
 
         return TypedResults.LocalRedirect(command.Act == "end" ? GetUrlAfterEnd(session) : RoomEndpoints.GetUrl(id));
@@ -72,7 +72,7 @@ internal static class RoomCommandEndpoints
 
     /// <summary>The handler for any of the room's buttons, or null if there's no such button.</summary>
     /// <param name="state">The design mock, or null for a timed exercise.</param>
-    private static Func<MockSession, IEnumerable<NewMockEvent>>? FindHandler(
+    private static Func<MockSession, IEnumerable<MockEvent>>? FindHandler(
         MockState? state,
         RoomCommand command,
         IReadOnlyDictionary<MockDocument, DocumentText> documents,
@@ -100,7 +100,7 @@ internal static class RoomCommandEndpoints
     }
 
     /// <summary>The handler for a button in a partner's script, or null for any other button.</summary>
-    private static Func<MockState, NewMockEvent[]>? FindScriptHandler(
+    private static Func<MockState, MockEvent[]>? FindScriptHandler(
         MockState loadedSession, RoomCommand command, TimeProvider time) =>
         (loadedSession.Session.Role, command.Act) switch
         {
@@ -110,7 +110,7 @@ internal static class RoomCommandEndpoints
             _ => null,
         };
 
-    private static NewMockEvent[] RecordScriptLine(MockState state, RoomCommand command, TimeProvider time)
+    private static MockEvent[] RecordScriptLine(MockState state, RoomCommand command, TimeProvider time)
     {
         var elapsed = MockTimes.Compute(state.Session, time.GetUtcNow()).Total;
         var line = InterviewerPrompter.ListSuggestedLines(state, elapsed)
@@ -124,17 +124,17 @@ internal static class RoomCommandEndpoints
     }
 
     /// <summary>The handler for a clock button, or null for any other button.</summary>
-    private static Func<MockSession, IEnumerable<NewMockEvent>>? FindClockHandler(string? act) => act switch
+    private static Func<MockSession, IEnumerable<MockEvent>>? FindClockHandler(string? act) => act switch
     {
         "start" => _ => MockAgenda.StartEvents,
-        "pause" => _ => [new(MockRole.Interviewer, MockEventKind.Paused)],
-        "resume" => _ => [new(MockRole.Interviewer, MockEventKind.Resumed)],
-        "end" => session => [new(session.IsAlone ? MockRole.Interviewer : session.Role, MockEventKind.Ended)],
+        "pause" => _ => [new ClockPaused()],
+        "resume" => _ => [new ClockResumed()],
+        "end" => session => [new MockEnded(session.IsAlone ? MockRole.Interviewer : session.Role)],
         _ => null,
     };
 
     /// <summary>The handler for a design mock's button, or null if there's no such button.</summary>
-    private static Func<MockState, NewMockEvent[]>? FindDesignHandler(
+    private static Func<MockState, MockEvent[]>? FindDesignHandler(
         MockState loadedSession, RoomCommand command, QuestionBank bank, TimeProvider time, CancellationToken cancel)
     {
         var mock = loadedSession.Mock;
@@ -142,23 +142,21 @@ internal static class RoomCommandEndpoints
         return command.Act switch
         {
             "say" when FormText.NormalizeLines(command.Text) is { Length: > 0 } words =>
-                state => [new(state.Session.Role, MockEventKind.Said, words)],
+                state => [new MessageSent(state.Session.Role, words)],
             "option" when place is not null => state => FixOptions.Choose(state, place, command.Option ?? ""),
             "continue" => SoloMock.Continue,
             "run-design" => RecordedRun.Record,
             "stage" when FormText.ParseInt(command.Stage) is { } stage && stage >= 0 && stage < mock.Stages.Length =>
                 state => stage == state.Stage ? [] : MockAgenda.BeginStage(stage),
             "ask" when mock.FindPrompt(place) is not null => _ => [MockAgenda.Ask(place!.Stage, place.Number)],
-            "answer" when mock.FindPrompt(place) is not null =>
-                _ => [new(MockRole.Interviewer, MockEventKind.Answered, $"{place}")],
+            "answer" when mock.FindPrompt(place) is not null => _ => [new PromptAnswered(place!)],
             "mark" when mock.FindPoint(place) is not null && MockGrades.IsValidGrade(command.Mark ?? "") =>
-                state => [new(state.Session.Role, MockEventKind.Marked, $"{place} {command.Mark}")],
+                state => [new PointGraded(state.Session.Role, place!, MockGrades.ParseGrade(command.Mark))],
             "claim" when bank.Claims.FirstOrDefault(claim => claim.Id == command.Claim) is { } claim =>
                 CreateClaimHandler(DesignClaimResult.Search(claim, command.ToSettings(claim.Scenario), time, cancel)),
             _ => null,
         };
     }
 
-    private static Func<MockState, NewMockEvent[]> CreateClaimHandler(DesignClaimResult result) =>
-        _ => [new(MockRole.Candidate, MockEventKind.Claimed, $"{result}")];
+    private static Func<MockState, MockEvent[]> CreateClaimHandler(DesignClaimResult result) => _ => [result.ToEvent()];
 }

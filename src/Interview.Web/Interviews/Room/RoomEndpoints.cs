@@ -137,7 +137,7 @@ internal static class RoomEndpoints
         }
 
         var result = await documents.Write(user, id, paper, text, FormText.ParseInt(number));
-        return result.Value is { } written
+        return result is DocumentText written
             ? TypedResults.Ok(new { written.Number, IsSaved = written.Text == text })
             : TypedResults.NotFound();
     }
@@ -163,7 +163,7 @@ internal static class RoomEndpoints
         }
 
         var result = await documents.Write(user, id, paper, text, change.Number);
-        if (result.Value is not { } written)
+        if (result is not DocumentText written)
         {
             return await Refuse();
         }
@@ -194,9 +194,13 @@ internal static class RoomEndpoints
             ? TimedExerciseEndpoints.GetNextExercise(coding.Exercise, bank)
             : PickNextMock(bank.Mocks, session.Mock);
         var swap = await sessions.Swap(user, id, nextSlug);
+        if (swap is Guid created)
+        {
+            return TypedResults.LocalRedirect(GetUrl(created));
+        }
 
         // If the partner swapped first, follow them to the session that they created.
-        var nextSessionId = swap.Value ?? await invitations.JoinNextSession(user, id) ?? session.NextSession;
+        var nextSessionId = await invitations.JoinNextSession(user, id) ?? session.NextSession;
         return TypedResults.LocalRedirect(GetUrl(nextSessionId ?? id));
     }
 

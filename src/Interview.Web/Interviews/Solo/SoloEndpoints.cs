@@ -70,21 +70,21 @@ internal static class SoloEndpoints
 
         var papers = await documents.Load(loaded, cancel: cancel);
         var command = form.ToCommand();
-        StepHandler? handler = null;
-        var outcome = await sessions.Add(user, id, session =>
+        var result = await sessions.ExecuteStep(user, id, session => new StepHandler(Read(session), command));
+        if (result.Refusal is { } refusal and not MockRefusal.StepRefused)
         {
-            handler = new StepHandler(Read(session), command);
-            return handler.Handle();
-        });
-        if (outcome != MockOutcome.Succeeded || await sessions.Find(user, id, cancel) is not { } saved)
+            return new RefusalResult(refusal.Message, command.Text);
+        }
+
+        if (await sessions.Find(user, id, cancel) is not { } saved)
         {
-            return new RefusalResult(MockRefusals.Describe(outcome), command.Text);
+            return new RefusalResult(MockRefusal.Missing.Message, command.Text);
         }
 
         var solo = Read(saved);
-        if (handler!.Refusal is not null)
+        if (result is MockRefusal.StepRefused refused)
         {
-            return Refuse(handler, solo, command, context);
+            return Refuse(refused.Reason, solo, command, context);
         }
 
         var showsStrongAnswer = solo is { Current: null, Redo: null, Plan.Mode: SoloMode.Alone }
@@ -96,13 +96,13 @@ internal static class SoloEndpoints
         SoloMock Read(MockSession session) => SoloMock.Of(MockState.Of(bank, session, papers))!;
     }
 
-    private static IResult Refuse(StepHandler handler, SoloMock solo, StepCommand command, HttpContext context)
+    private static IResult Refuse(StepRefusal reason, SoloMock solo, StepCommand command, HttpContext context)
     {
-        if (handler.Refusal != StepRefusal.Stale)
+        if (reason != StepRefusal.Stale)
         {
             DraftCleanupMiddleware.Keep(context);
-            var query = context.Request.QueryString.Add("refusal", $"{handler.Refusal}");
-            if (handler.Refusal != StepRefusal.UnreadableEstimate)
+            var query = context.Request.QueryString.Add("refusal", $"{reason}");
+            if (reason != StepRefusal.UnreadableEstimate)
             {
                 return Redirect(solo, query);
             }
@@ -122,7 +122,7 @@ internal static class SoloEndpoints
             return new RefusalResult(MovedOn, command.Text);
         }
 
-        if (handler.IsRepeat())
+        if (new StepHandler(solo, command).IsRepeat())
         {
             return Redirect(solo, context.Request.QueryString);
         }

@@ -1,5 +1,6 @@
 using Interview.Data.Mocks;
 using Interview.Mocks.Prompts;
+using Interview.Mocks.Sessions;
 using Interview.Mocks.Verdicts;
 using Interview.Playback.Formatting;
 using Interview.Web.Interviews.Report;
@@ -43,9 +44,10 @@ internal static class MockReviewEndpoints
             return TypedResults.LocalRedirect($"{report}?{Unreadable}=true#assistant");
         }
 
-        var outcome = await sessions.Add(user, id, _ => [ReviewLog.CreateEvent(new Critique(reply))]);
-        return outcome == MockOutcome.Succeeded
-            ? TypedResults.LocalRedirect($"{report}#assistant")
-            : new RefusalResult(MockRefusals.Describe(outcome), reply);
+        return await sessions.Add(user, id, _ => [new CritiqueAdded(new Critique(reply))]) switch
+        {
+            Refusal refusal => new RefusalResult(refusal.Message, reply),
+            Done => TypedResults.LocalRedirect($"{report}#assistant"),
+        };
     }
 }

@@ -95,7 +95,7 @@ internal sealed class MockScoreReader(
 
         // The app itself pauses and resumes a session when it starts after an outage.
         var at = solo.MockState.Session.Events
-            .Last(mockEvent => mockEvent.Kind is not (MockEventKind.Paused or MockEventKind.Resumed)).At;
+            .Last(mockEvent => mockEvent is not (ClockPaused or ClockResumed)).At;
         return new ScoreRow(ScoreKind.Mock, mock.Session.Id.ToString(), dayOf(at), at)
         {
             Title = mock.Title,

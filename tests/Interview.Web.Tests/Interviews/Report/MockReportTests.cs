@@ -1,6 +1,7 @@
 using System.Net;
 using AngleSharp.Html.Dom;
 using Interview.Data.Mocks;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Mocks.Sessions;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
@@ -71,10 +72,10 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
         Assert.Equal("Your role Interviewer", invitation.QuerySelector("main .line")!.TextContent);
         using var joined = await _partner.Submit($"/mock/room/{key}", "main form");
         var interviewer = await Person(id, "interviewer_id");
-        await Note(interviewer, id, MockEventKind.Started);
+        await Note(interviewer, id, new MockStarted());
         using var other = await Mark(_partner, report, "clarify", "missed");
 
-        await Note(interviewer, id, MockEventKind.Ended);
+        await Note(interviewer, id, new MockEnded(MockRole.Interviewer));
         using var own = await Mark(_candidate, report, "clarify", "met");
 
         var page = await _candidate.Page(report);
@@ -92,9 +93,9 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
         var id = await Start("candidate");
         var room = $"/mock/sessions/{id}";
         using var joined = await _partner.Submit(await _candidate.Invitation(room), "main form");
-        await Note(await Person(id, "interviewer_id"), id, MockEventKind.Started);
-        await app.AddEvents(room, [new(MockRole.Candidate, MockEventKind.Said, "How many replicas?")]);
-        await Note(await Person(id, "interviewer_id"), id, MockEventKind.Ended);
+        await Note(await Person(id, "interviewer_id"), id, new MockStarted());
+        await app.AddEvents(room, [new MessageSent(MockRole.Candidate, "How many replicas?")]);
+        await Note(await Person(id, "interviewer_id"), id, new MockEnded(MockRole.Interviewer));
         var prompt = (await _candidate.Page(Address(id))).QuerySelector("#assistant-prompt")!.TextContent;
 
         using var copied = await _candidate.Submit(Address(id), "#assistant form", ("value", prompt));
@@ -191,7 +192,7 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
     {
         var (first, second) = (await StartWithoutPartner(), await Start(""));
         using var marked = await Mark(_candidate, Address(first), "clarify", "met");
-        await Note(await Person(first, "candidate_id"), first, MockEventKind.Ended);
+        await Note(await Person(first, "candidate_id"), first, new MockEnded(MockRole.Interviewer));
 
         var page = await _candidate.Page("/mock");
 
@@ -221,10 +222,8 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
     private async Task<Guid> StartWithoutPartner() =>
         StoredMocks.GetId(await app.StartConversation(_candidate, "lost-read"));
 
-    private async Task Note(Guid person, Guid id, MockEventKind kind) =>
-        Assert.Equal(
-            MockOutcome.Succeeded,
-            await Sessions.Add(person, id, _ => [new NewMockEvent(MockRole.Interviewer, kind)], Cancel));
+    private async Task Note(Guid person, Guid id, MockEvent next) =>
+        (await Sessions.Add(person, id, _ => [next], Cancel)).Succeeded();
 
     private async Task<Guid> Person(Guid id, string seat) => Guid.Parse((string)(await Find(id, seat))!);
 

@@ -25,6 +25,34 @@ public sealed class PartnerLeftTests(App app)
     }
 
     [Fact]
+    public async Task A_mock_with_unreadable_events_opens_and_its_download_keeps_them()
+    {
+        var room = await app.StartConversation(_browser);
+        string[] kinds = ["Stage", "Answered", "Claimed", "Swapped", "Judged", "Reviewed", "Planned", "Step"];
+        foreach (var (index, kind) in kinds.Index())
+        {
+            await app.Query(
+                """
+                INSERT INTO mock_events (session_id, number, at, "by", kind, text)
+                SELECT session_id, $number, at, "by", $kind, 'garbled-' || $kind FROM mock_events
+                WHERE upper(session_id) = upper($id) AND number = 1
+                """,
+                ("$id", $"{StoredMocks.GetId(room)}"),
+                ("$number", 1000 + index),
+                ("$kind", kind));
+        }
+
+        await _browser.Act(room, "say", ("text", "Do limits differ by plan?"));
+        await _browser.Act(room, "continue");
+        var report = await _browser.Step(room, "end");
+        var download = await _browser.GetStringAsync(
+            new Uri("/account/data.json", UriKind.Relative), TestContext.Current.CancellationToken);
+
+        Assert.Contains("Do limits differ by plan?", report.Read(".conversation"), StringComparison.Ordinal);
+        Assert.All(kinds, kind => Assert.Contains($"garbled-{kind}", download, StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task A_mock_that_has_reached_a_drill_can_only_be_finished()
     {
         var room = await app.StartConversation(_browser);

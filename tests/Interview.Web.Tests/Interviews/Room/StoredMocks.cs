@@ -1,4 +1,5 @@
 using Interview.Data.Mocks;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Mocks.Conversation;
 using Interview.Mocks.Sessions;
 using Interview.Mocks.Solo;
@@ -33,11 +34,11 @@ internal static class StoredMocks
         return room;
     }
 
-    public static async Task AddEvents(this App app, string room, IEnumerable<NewMockEvent> events)
+    public static async Task AddEvents(this App app, string room, IEnumerable<MockEvent> events)
     {
         var sessions = app.Services.GetRequiredService<MockSessions>();
         var outcome = await sessions.Add(await app.FindCandidate(room), GetId(room), _ => events, Cancel);
-        Assert.Equal(MockOutcome.Succeeded, outcome);
+        outcome.Succeeded();
     }
 
     /// <summary>Only a session with a partner starts without events, so this takes its invitation away.</summary>

@@ -199,7 +199,7 @@ public sealed class FrozenReportTests(App app) : IClassFixture<App>
         return room;
     }
 
-    private Task<object?> AddEvent(string room, MockEvent stored) => app.Query(
+    private Task<object?> AddEvent(string room, StoredMockEvent stored) => app.Query(
         """
         INSERT INTO mock_events (session_id, number, at, "by", kind, text)
         VALUES (upper($id), $number, $at, $by, $kind, $text)

@@ -60,7 +60,7 @@ internal sealed record OldMock(string Name, string[] Shown)
         foreach (var parts in Added.Select(text => text.Split(' ', 3)))
         {
             var last = events.LastOrDefault();
-            events.Add(new MockEvent(
+            events.Add(new StoredMockEvent(
                 (last?.Number ?? 0) + 1,
                 last?.At.AddMinutes(1) ?? new DateTimeOffset(2026, 3, 2, 9, 0, 0, TimeSpan.Zero),
                 Enum.Parse<MockRole>(parts[0]),
@@ -75,5 +75,5 @@ internal sealed record OldMock(string Name, string[] Shown)
         Path.Combine(Repository.Root, "tests", "Interview.Web.Tests", "Interviews", "Upgrades", file));
 
     internal sealed record StoredMock(
-        InterviewLevel Level, MockEvent[] Events, Dictionary<MockDocument, DocumentText> Papers);
+        InterviewLevel Level, StoredMockEvent[] Events, Dictionary<MockDocument, DocumentText> Papers);
 }

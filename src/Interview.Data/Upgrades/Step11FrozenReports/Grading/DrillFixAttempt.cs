@@ -61,7 +61,7 @@ internal sealed record DrillFixAttempt(MockPlace Place, IScenario Scenario, Sett
 
     /// <summary>What the candidate tried after a drill, in order.</summary>
     public static IEnumerable<DrillFixAttempt> ListAttempts(
-        MockInterview mock, MockSession session, MockPlace place) => session.Events
+        MockInterview mock, IEnumerable<StoredMockEvent> events, MockPlace place) => events
         .Where(mockEvent => mockEvent.Kind == MockEventKind.Repaired)
         .Select(mockEvent => Parse(mock, mockEvent.Text))
         .OfType<DrillFixAttempt>()

@@ -9,7 +9,7 @@ internal static class LegacyFixRuns
     /// <summary>Whether the candidate fixed what a drill broke, or null if there was nothing to fix.</summary>
     public static bool? IsFixed(OldMock oldMock, MockPlace place)
     {
-        if (!oldMock.Session.Has(MockEventKind.Answered, place))
+        if (!oldMock.Session.WasAnswered(place))
         {
             return null;
         }
@@ -20,7 +20,7 @@ internal static class LegacyFixRuns
             return null;
         }
 
-        var attempts = DrillFixAttempt.ListAttempts(oldMock.Mock, oldMock.Session, place);
+        var attempts = DrillFixAttempt.ListAttempts(oldMock.Mock, oldMock.Events, place);
         if (attempts.Any(attempt => SatisfiesInvariant(oldMock, attempt)))
         {
             return true;

@@ -9,7 +9,7 @@ namespace Interview.Data.Upgrades.FrozenReports.Grading;
 /// <param name="Stage">The stage's index.</param>
 /// <param name="Words">The text, or empty for a silent cue or a fix submitted through the form.</param>
 /// <param name="Cue">Why the interviewer said it; null for the candidate's lines.</param>
-internal sealed record OldLine(MockEvent Event, TimeSpan At, int Stage, string Words, OldCue? Cue)
+internal sealed record OldLine(StoredMockEvent Event, TimeSpan At, int Stage, string Words, OldCue? Cue)
 {
     /// <summary>The event number, used in links to the line.</summary>
     public int Number => Event.Number;

@@ -10,7 +10,8 @@ namespace Interview.Data.Upgrades.FrozenReports.Grading;
 
 /// <summary>A session with every cue and script key that the releases up to data format 8 knew.</summary>
 /// <param name="current">The same session, as the rest of the app reads it.</param>
-internal sealed class OldMock(MockState current)
+/// <param name="events">Its events as they're stored.</param>
+internal sealed class OldMock(MockState current, IReadOnlyList<StoredMockEvent> events)
 {
     public MockState Current => current;
 
@@ -19,6 +20,8 @@ internal sealed class OldMock(MockState current)
     public MockScript Script => current.Script;
 
     public MockSession Session => current.Session;
+
+    public IReadOnlyList<StoredMockEvent> Events { get; } = events;
 
     public int DesignStage => current.DesignStage;
 
@@ -31,7 +34,7 @@ internal sealed class OldMock(MockState current)
     public Listener Listener => Listener.ForMock(current.Bank, Mock);
 
     public ImmutableArray<OldLine> Lines { get; } =
-        new OldTranscript(current.Mock, current.Script, current.Session).Lines;
+        new OldTranscript(current.Mock, current.Script, current.Session, events).Lines;
 
     public OldScriptKeys Keys => field ??= new OldScriptKeys(Mock, Session.Snapshot!);
 
@@ -50,7 +53,7 @@ internal sealed class OldMock(MockState current)
 
     public bool HasFailedRun => RecordedRun.HasFailed(current);
 
-    private string GradingVersion => Session.Events.First(mockEvent => mockEvent.Kind == MockEventKind.Started).Text;
+    private string GradingVersion => Events.First(mockEvent => mockEvent.Kind == MockEventKind.Started).Text;
 
     /// <summary>The interviewer's lines with any of the given cue kinds.</summary>
     public IEnumerable<OldLine> GetLines(params OldCueKind[] moves) =>

@@ -8,7 +8,7 @@ namespace Interview.Data.Upgrades.FrozenReports.Grading;
 /// <remarks>
 /// Each is a <see cref="MockEventKind.Reviewed"/> event with a tag, a space, and JSON. The latest wins.
 /// </remarks>
-internal sealed class OldReviewLog(IEnumerable<MockEvent> events)
+internal sealed class OldReviewLog(IEnumerable<StoredMockEvent> events)
 {
     private const string PickTag = "pick";
     private const string CorrectionTag = "correction";
@@ -16,7 +16,7 @@ internal sealed class OldReviewLog(IEnumerable<MockEvent> events)
     public const string ResultTag = "result";
     private const string VerdictTag = "verdict";
 
-    private readonly ILookup<string, MockEvent> _eventsByTag = events
+    private readonly ILookup<string, StoredMockEvent> _eventsByTag = events
         .Where(mockEvent => mockEvent.Kind == MockEventKind.Reviewed)
         .ToLookup(mockEvent => mockEvent.Text.Split(' ', 2)[0], StringComparer.Ordinal);
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
+using System.Globalization;
 using Interview.Mocks.Conversation;
-using Interview.Mocks.Designs;
 using Interview.Mocks.Sessions;
 using Interview.Questions.Mocks;
 using Interview.Questions.Scripts;
@@ -17,7 +17,8 @@ internal sealed class OldTranscript
     private OldLine? _open;
     private int? _dive;
 
-    public OldTranscript(MockInterview mock, MockScript script, MockSession session)
+    public OldTranscript(
+        MockInterview mock, MockScript script, MockSession session, IEnumerable<StoredMockEvent> events)
     {
         _mock = mock;
         _script = script;
@@ -25,7 +26,7 @@ internal sealed class OldTranscript
         var clock = TimeSpan.Zero;
         DateTimeOffset? runningSince = null;
         var stage = 0;
-        foreach (var mockEvent in session.Events.TakeWhile(next => next.Kind != MockEventKind.Planned))
+        foreach (var mockEvent in events.TakeWhile(next => next.Kind != MockEventKind.Planned))
         {
             if (runningSince is not null)
             {
@@ -39,7 +40,11 @@ internal sealed class OldTranscript
                 _ => runningSince is not null,
             };
             runningSince = isRunning ? mockEvent.At : null;
-            stage = Math.Min(mockEvent.Stage ?? stage, mock.Stages.Length - 1);
+            if (mockEvent.Kind == MockEventKind.Stage)
+            {
+                stage = Math.Min(int.Parse(mockEvent.Text, CultureInfo.InvariantCulture), mock.Stages.Length - 1);
+            }
+
             if (DescribeEvent(mockEvent, stage) is { } description)
             {
                 Add(new OldLine(mockEvent, clock, stage, description.Words, description.Cue));
@@ -56,7 +61,7 @@ internal sealed class OldTranscript
         var (cue, words) = OldCue.Parse(text);
         if (cue.Move == OldCueKind.DesignRun && words.Length > 0)
         {
-            return (cue, $"I ran your design. {RecordedRun.Parse(text).Result}");
+            return (cue, $"I ran your design. {words.Split("\n\n", 2)[0]}");
         }
 
         return (cue, words);
@@ -93,7 +98,7 @@ internal sealed class OldTranscript
     }
 
     /// <summary>Returns null for an event without text, and for a prompt that the mock no longer has.</summary>
-    private (OldCue? Cue, string Words)? DescribeEvent(MockEvent mockEvent, int stage) => mockEvent.Kind switch
+    private (OldCue? Cue, string Words)? DescribeEvent(StoredMockEvent mockEvent, int stage) => mockEvent.Kind switch
     {
         MockEventKind.Started =>
             (new OldCue(OldCueKind.Open), $"{Greeting} {_mock.Opening.Plain}".Trim()),
@@ -108,7 +113,7 @@ internal sealed class OldTranscript
         _ => null,
     };
 
-    private (OldCue?, string)? DescribePrompt(MockEvent mockEvent)
+    private (OldCue?, string)? DescribePrompt(StoredMockEvent mockEvent)
     {
         if (MockPlace.Read(mockEvent.Text) is not { } place)
         {

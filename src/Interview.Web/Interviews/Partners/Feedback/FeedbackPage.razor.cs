@@ -76,14 +76,14 @@ public sealed partial class FeedbackPage
         var feedback = _choices!.Parse(FormText.ParseEnum<HireCall>(Hire), Strong ?? [], Change, words);
         if (feedback is null)
         {
-            _problem = MatchRefusals.Describe(MatchOutcome.FeedbackIncomplete);
+            _problem = new MatchRefusal.FeedbackIncomplete().Message;
             return;
         }
 
-        var outcome = await Feedback.Send(user, Id, feedback);
-        if (outcome != MatchOutcome.Succeeded)
+        var sent = await Feedback.Send(user, Id, feedback);
+        if (sent is Refusal refusal)
         {
-            _problem = MatchRefusals.Describe(outcome);
+            _problem = refusal.Message;
             return;
         }
 

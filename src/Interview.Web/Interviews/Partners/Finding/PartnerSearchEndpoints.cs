@@ -45,10 +45,10 @@ internal static class PartnerSearchEndpoints
         }
 
         var marked = MarkedHours.Parse(hours);
-        var outcome = await profiles.SetAvailability(user, [.. marked], zone ?? "");
-        if (outcome != MatchOutcome.Succeeded)
+        var saved = await profiles.SetAvailability(user, [.. marked], zone ?? "");
+        if (saved is Refusal)
         {
-            return TypedResults.LocalRedirect(MatchRefusals.AddToUrl(HomeUrl, outcome));
+            return TypedResults.LocalRedirect(MatchRefusals.AddToUrl(HomeUrl, saved));
         }
 
         if (ParseOfferKey(act) is { } offer)

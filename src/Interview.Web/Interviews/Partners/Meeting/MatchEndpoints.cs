@@ -60,8 +60,8 @@ internal static class MatchEndpoints
             return TypedResults.LocalRedirect(GetUrl(id));
         }
 
-        var outcome = await matches.Accept(user, id, mocks.ConvertAll(mock => mock.Slug), isShort: value == "short");
-        if (outcome == MatchOutcome.Succeeded && await matches.Find(user, id) is { Kind: MatchOrigin.Now })
+        var accepted = await matches.Accept(user, id, mocks.ConvertAll(mock => mock.Slug), isShort: value == "short");
+        if (accepted is Done && await matches.Find(user, id) is { Kind: MatchOrigin.Now })
         {
             return TypedResults.LocalRedirect(await rooms.EnterAndGetUrl(user, id));
         }
@@ -78,19 +78,19 @@ internal static class MatchEndpoints
             return TypedResults.NotFound();
         }
 
-        var outcome = what switch
+        Result<Done> changed = what switch
         {
             "time" when PartnerSearchEndpoints.ParseUnixTime(value) is { } start =>
                 await matches.Reschedule(user, id, start),
-            "time" => MatchOutcome.TimeUnavailable,
+            "time" => new MatchRefusal.TimeUnavailable(),
             "note" when FormText.ParseEnum<PartnerNote>(value) is { } note => await matches.SendNote(user, id, note),
             "link" => await matches.SetLink(user, id, ParseLink(value)),
             "excuse" when FormText.ParseEnum<NoShowReason>(value) is { } excuse =>
                 await matches.ExplainNoShow(user, id, excuse),
             "never" => await matches.SetBlocked(user, id, value == "yes"),
-            _ => MatchOutcome.InvalidChoice,
+            _ => new MatchRefusal.InvalidChoice(),
         };
-        return TypedResults.LocalRedirect(MatchRefusals.AddToUrl(GetUrl(id), outcome));
+        return TypedResults.LocalRedirect(MatchRefusals.AddToUrl(GetUrl(id), changed));
     }
 
     private static string? ParseLink(string? value)
