@@ -47,13 +47,13 @@ internal static class InterviewDayEndpoints
     private static Task<IResult> Pause([FromForm] string? paused, PlanLogWriter planLog, HttpContext context) =>
         context.RunWithDay(async day =>
         {
-            List<string> added = [];
+            List<PlanEvent> added = [];
             if (paused != "no")
             {
-                added.Add(PlanLog.FormatEntry(PlanLog.Paused, day.Date));
+                added.Add(new ReviewsPaused(day.Date));
             }
 
-            await planLog.Write(day, added, entry => PlanLog.HasPrefix(entry, PlanLog.Paused));
+            await planLog.Write(day, added, entry => entry is ReviewsPaused);
             return null;
         });
 
@@ -121,17 +121,17 @@ internal static class InterviewDayEndpoints
         return TypedResults.LocalRedirect("/");
     }
 
-    private static string[] ListLogEntries(
+    private static PlanEvent[] ListLogEntries(
         DateOnly today, DateOnly? interviewDate, string? outcome, string? nextAction, List<string> questionIds)
     {
         var verdict = Verdicts.FirstOrDefault(entry => entry.Value == outcome)?.Value ?? "";
-        List<string> entries = [PlanLog.FormatEntry(PlanLog.InterviewOutcome, interviewDate ?? today, verdict)];
+        List<PlanEvent> entries = [new InterviewDebriefed(interviewDate ?? today, verdict)];
 
         // The coach plans a day from what happened before it, so yesterday's date puts the questions on today's plan.
-        entries.AddRange(questionIds.Select(id => PlanLog.FormatEntry(PlanLog.QuestionAsked, today.AddDays(-1), id)));
+        entries.AddRange(questionIds.Select(id => new InterviewQuestionSaved(today.AddDays(-1), id)));
         if (nextAction == "pause")
         {
-            entries.Add(PlanLog.FormatEntry(PlanLog.Paused, today));
+            entries.Add(new ReviewsPaused(today));
         }
 
         return [.. entries];

@@ -171,17 +171,17 @@ internal sealed class InterviewPlanEndpoints(
         var before = await settings.Get(user);
         var nearest = dates.Min(date => (DateOnly?)date);
         await settings.Save(user, before with { InterviewOn = nearest, Level = level ?? before.Level });
-        await plans.UpdateCompleted(
+        await plans.UpdateLog(
             user,
-            [.. dates.Select(date => PlanLog.FormatEntry(PlanLog.Interview, date))],
-            entry => PlanLog.HasPrefix(entry, PlanLog.Interview) || PlanLog.HasPrefix(entry, PlanLog.Paused));
+            dates.Select(date => new InterviewScheduled(date)),
+            entry => entry is InterviewScheduled or ReviewsPaused);
     }
 
     /// <summary>Ends the plan by removing its dates. Answers are kept.</summary>
     private async Task<string?> Stop(DailyPlan day)
     {
         await settings.Save(day.User, day.Learner.Settings with { InterviewOn = null });
-        await plans.UpdateCompleted(day.User, [], entry => PlanLog.HasPrefix(entry, PlanLog.Interview));
+        await plans.UpdateLog(day.User, [], entry => entry is InterviewScheduled);
         await plans.Stop(day.User);
         return Url;
     }
@@ -191,7 +191,7 @@ internal sealed class InterviewPlanEndpoints(
     {
         if (PlanLog.ParseDate(text) is { } date && (!isOff || CanTakeOff(day, date)))
         {
-            await plans.SetCompleted(day.User, PlanLog.FormatEntry(PlanLog.DayOff, date), isOff);
+            await plans.SetCompleted(day.User, PlanEventFormat.Write(new DayTakenOff(date)), isOff);
         }
 
         return Url;

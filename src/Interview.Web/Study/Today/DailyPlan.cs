@@ -62,7 +62,7 @@ internal sealed class DailyPlan
 
     /// <summary>Whether the learner has yet to report how their latest interview went.</summary>
     public bool NeedsDebrief =>
-        RecentInterview is { } recent && !Log.ListDates(PlanLog.InterviewOutcome).Contains(recent);
+        RecentInterview is { } recent && !Log.ListDates<InterviewDebriefed>().Contains(recent);
 
     /// <summary>Today's plan, unless the day is off, and those of the days ahead.</summary>
     public IEnumerable<DayList> Days => Coached.Outlook.Days.Prepend(List).Where(list => IsStudyDay(list.Day));
@@ -73,7 +73,7 @@ internal sealed class DailyPlan
     public IEnumerable<StudyAction> SetAside =>
         History.Deeds.Where(action => action.Kind is StudyActionKind.Skipped or StudyActionKind.Excluded);
 
-    public bool IsPaused => Interview is null && Log.ListDates(PlanLog.Paused).Any();
+    public bool IsPaused => Interview is null && Log.ListDates<ReviewsPaused>().Any();
 
     /// <summary>Today's reviews, unless they're done, postponed, or paused.</summary>
     public DayItem? ReviewsLeft =>

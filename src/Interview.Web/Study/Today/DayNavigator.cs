@@ -108,8 +108,10 @@ internal sealed class DayNavigator(
     {
         var previousId = FindStartedSessionId(day, item);
         var address = await ResumeOrStartMock(day, item, previousId);
-        var entryPrefix = PlanLog.FormatEntry(PlanLog.ItemStarted, day.Date, item.Key);
-        await planLog.Write(day, [$"{entryPrefix} {address}"], entry => PlanLog.HasPrefix(entry, entryPrefix));
+        await planLog.Write(
+            day,
+            [new DayItemStarted(day.Date, item.Key, address)],
+            entry => entry is DayItemStarted started && started.ItemKey == item.Key);
         return await mocks.Find(day.User, previousId) is { IsEnded: true } ? $"{address}/report" : address;
     }
 

@@ -118,8 +118,8 @@ internal sealed class DayReader(
         {
             Dates = plan?.Dates,
             Interview = settings.InterviewOn,
-            OtherInterviews = [.. planLog.ListDates(PlanLog.Interview)],
-            DaysOff = [.. planLog.ListDates(PlanLog.DayOff)],
+            OtherInterviews = [.. planLog.ListDates<InterviewScheduled>()],
+            DaysOff = [.. planLog.ListDates<DayTakenOff>()],
             Minutes = plan?.Minutes,
             PresetMinutes = bank.FindPreset(plan?.Plan)?.GetMinutes(),
             IsDesignRound = planLog.Round == RoundKind.Design,
@@ -144,9 +144,9 @@ internal sealed class DayReader(
         .. timed.SelectMany(
             design => design.Weakest,
             (design, weak) => new StudyGap(design.Day, GapKind.Stage, weak.Question) { FoundAt = design.GradedAt }),
-        .. planLog[PlanLog.QuestionAsked]
-            .Where(entry => own.Any(question => question.Id == entry.Words[0]))
-            .Select(entry => new StudyGap(entry.Date, GapKind.Asked, entry.Words[0])),
+        .. planLog.ListEvents<InterviewQuestionSaved>()
+            .Where(entry => own.Any(question => question.Id == entry.QuestionId))
+            .Select(entry => new StudyGap(entry.Date, GapKind.Asked, entry.QuestionId)),
     ];
 
     private async Task<FinishedMocks> LoadFinishedMocks(

@@ -22,7 +22,7 @@ internal sealed class FinishedDayKeeper(DayReader days, PlanLogWriter planLog) :
         var result = await merge();
         if (before is not null && IsFinished(before) && await days.Load(learner) is { } after && !IsFinished(after))
         {
-            await planLog.Write(after, [PlanLog.FormatEntry(new StudyAction(before.Date, StudyActionKind.Ended))]);
+            await planLog.Write(after, [new ActionTaken(before.Date, StudyActionKind.Ended)]);
         }
 
         return result;

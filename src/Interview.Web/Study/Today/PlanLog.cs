@@ -5,65 +5,24 @@ using Interview.Questions;
 
 namespace Interview.Web.Study.Today;
 
-/// <summary>What an interview plan stores besides answers. Each entry is a verb, a date, and arguments.</summary>
-/// <remarks>The verbs are those below and the names of <see cref="StudyActionKind"/>.</remarks>
+/// <summary>What an interview plan stores besides answers.</summary>
 internal sealed class PlanLog(FollowedPlan? plan)
 {
     public const RoundKind DefaultRound = RoundKind.Distributed;
 
-    /// <summary>The date is a day off.</summary>
-    public const string DayOff = "off";
-
-    /// <summary>There is an interview on the date.</summary>
-    public const string Interview = "interview";
-
-    /// <summary>The interview on the date is over. The argument is how it went.</summary>
-    public const string InterviewOutcome = "went";
-
-    /// <summary>A question asked in that interview. The argument is the ID of the learner's own question.</summary>
-    public const string QuestionAsked = "asked";
-
-    /// <summary>The learner chose a round on the date. The argument is its <see cref="RoundKind"/>.</summary>
-    public const string RoundChosen = "round";
-
-    /// <summary>Reviews are paused since the date.</summary>
-    public const string Paused = "paused";
-
-    /// <summary>
-    /// The learner has less time on the date. The arguments are the minutes and the items already done.
-    /// </summary>
-    public const string TimeReduced = "less";
-
-    /// <summary>The learner began the date's list.</summary>
-    public const string DayStarted = "started";
-
-    /// <summary>One of the date's items was started. The arguments are its key and its session's URL.</summary>
-    public const string ItemStarted = "began";
-
-    private readonly ILookup<string, (DateOnly Date, string[] Words)> _entries = (
-        from entry in plan?.Ticks.Keys ?? []
-        let words = entry.Split(' ')
-        let date = words.Length > 1 ? ParseDate(words[1]) : null
-        where date is not null
-        select (Verb: words[0], Date: date.Value, Words: words[2..]))
-        .ToLookup(entry => entry.Verb, entry => (entry.Date, entry.Words), StringComparer.Ordinal);
+    private readonly List<(PlanEvent Event, DateTimeOffset At)> _entries =
+    [
+        .. from key in plan?.Ticks.Keys ?? []
+           let entry = PlanEventFormat.Parse(key)
+           where entry is not null
+           select (entry, plan!.Ticks[key]),
+    ];
 
     /// <summary>When the learner made the plan. Null if they only started an item of the default list.</summary>
     public DateTimeOffset? MadeAt => plan?.Minutes is null ? null : plan.StartedAt;
 
     /// <summary>The coming round.</summary>
-    public RoundKind Round => _entries[RoundChosen].Select(entry => Enum.Parse<RoundKind>(entry.Words[0]))
-        .FirstOrDefault(DefaultRound);
-
-    /// <summary>The log entries that have the given verb.</summary>
-    public IEnumerable<(DateOnly Date, string[] Words)> this[string verb] => _entries[verb];
-
-    public static string FormatEntry(string verb, DateOnly date, params IEnumerable<string> words) =>
-        string.Join(' ', words.Prepend(FormatDate(date)).Prepend(verb)).TrimEnd();
-
-    public static string FormatEntry(StudyAction action) => FormatEntry($"{action.Kind}", action.Day, action.Subject);
-
-    public static bool HasPrefix(string entry, string verb) => entry.StartsWith($"{verb} ", StringComparison.Ordinal);
+    public RoundKind Round => ListEvents<RoundChosen>().FirstOrDefault()?.Round ?? DefaultRound;
 
     /// <summary>Formats a date for log entries and forms.</summary>
     public static string FormatDate(DateOnly date) => date.ToString("O", CultureInfo.InvariantCulture);
@@ -74,25 +33,26 @@ internal sealed class PlanLog(FollowedPlan? plan)
             ? date
             : null;
 
-    public IEnumerable<DateOnly> ListDates(string verb) => _entries[verb].Select(entry => entry.Date);
+    public IEnumerable<T> ListEvents<T>()
+        where T : PlanEvent => _entries.Select(entry => entry.Event).OfType<T>();
 
-    public IEnumerable<StudyAction> ListActivities() => Enum.GetValues<StudyActionKind>()
-        .SelectMany(
-            kind => _entries[$"{kind}"],
-            (kind, entry) => new StudyAction(entry.Date, kind, string.Concat(entry.Words)))
-        .Select(action => action with { At = plan!.Ticks.GetValueOrDefault(FormatEntry(action)) });
+    public IEnumerable<DateOnly> ListDates<T>()
+        where T : PlanEvent => ListEvents<T>().Select(entry => entry.Date);
+
+    public IEnumerable<StudyAction> ListActivities() =>
+        from entry in _entries
+        let action = entry.Event as ActionTaken
+        where action is not null
+        orderby action.Kind
+        select new StudyAction(action.Date, action.Kind, action.Subject) { At = entry.At };
 
     public DateTimeOffset? FindStart(DateOnly day) =>
-        plan is not null && plan.Ticks.TryGetValue(FormatEntry(DayStarted, day), out var at) ? at : null;
+        plan is not null && plan.Ticks.TryGetValue(PlanEventFormat.Write(new DayStarted(day)), out var at) ? at : null;
 
-    public LessTime? FindReducedTime(DateOnly day) => _entries[TimeReduced]
-        .Where(entry => entry.Date == day)
-        .Select(entry => new LessTime(int.Parse(entry.Words[0], CultureInfo.InvariantCulture), [.. entry.Words[1..]]))
-        .FirstOrDefault();
+    public LessTime? FindReducedTime(DateOnly day) =>
+        ListEvents<TimeReduced>().FirstOrDefault(entry => entry.Date == day)?.Time;
 
     /// <summary>Gets the URL of the session in which a day's item was last started, or null.</summary>
-    public string? FindSessionUrl(DateOnly day, DayItem item) => _entries[ItemStarted]
-        .Where(entry => entry.Date == day && entry.Words[0] == item.Key)
-        .Select(entry => entry.Words[1])
-        .FirstOrDefault();
+    public string? FindSessionUrl(DateOnly day, DayItem item) => ListEvents<DayItemStarted>()
+        .FirstOrDefault(entry => entry.Date == day && entry.ItemKey == item.Key)?.SessionUrl;
 }

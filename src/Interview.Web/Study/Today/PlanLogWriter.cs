@@ -13,8 +13,7 @@ internal sealed class PlanLogWriter(FollowedPlans plans, SavedItemStore savedIte
     /// <summary>Logs an activity. A topic's step also gets the mark that its page shows.</summary>
     public async Task RecordActivity(DailyPlan day, StudyActionKind kind, params IReadOnlyList<string> subjects)
     {
-        await Write(
-            day, [.. subjects.Select(subject => PlanLog.FormatEntry(new StudyAction(day.Date, kind, subject)))]);
+        await Write(day, [.. subjects.Select(subject => new ActionTaken(day.Date, kind, subject))]);
         var items = subjects.Select(subject => StepMarks.FindItem(kind, subject)).OfType<string>().ToList();
         if (items.Count > 0)
         {
@@ -26,7 +25,7 @@ internal sealed class PlanLogWriter(FollowedPlans plans, SavedItemStore savedIte
     public async Task RecordStep(Guid user, DateOnly today, StudyActionKind kind, string topic)
     {
         await savedItems.MarkRead(user, [StepMarks.FindItem(kind, topic)!]);
-        await plans.SetCompleted(user, PlanLog.FormatEntry(new StudyAction(today, kind, topic)), isDone: true);
+        await plans.SetCompleted(user, PlanEventFormat.Write(new ActionTaken(today, kind, topic)), isDone: true);
     }
 
     /// <summary>Fixes today's list, so that a later quiz or mock can't change it.</summary>
@@ -34,28 +33,22 @@ internal sealed class PlanLogWriter(FollowedPlans plans, SavedItemStore savedIte
     {
         if (day.History.StartedAt is null)
         {
-            await Write(day, [PlanLog.FormatEntry(PlanLog.DayStarted, day.Date)]);
+            await Write(day, [new DayStarted(day.Date)]);
         }
     }
 
     /// <summary>Adds and removes plan log entries, and prunes those that applied only to earlier days.</summary>
-    public async Task Write(DailyPlan day, IReadOnlyCollection<string> added, Func<string, bool>? isRemoved = null)
+    public async Task Write(DailyPlan day, IEnumerable<PlanEvent> added, Func<PlanEvent, bool>? isRemoved = null)
     {
         if (day.Plan is null)
         {
             await Follow(day.User, new StudyDates(day.Date, Weekdays.All), minutes: null, day.Log.Round);
         }
 
-        await plans.UpdateCompleted(day.User, added, entry => isRemoved?.Invoke(entry) == true || IsExpired(entry));
+        await plans.UpdateLog(day.User, added, entry => isRemoved?.Invoke(entry) == true || IsExpired(entry));
 
-        bool IsExpired(string entry) =>
-            IsForAnotherDay(entry, PlanLog.DayStarted)
-            || IsForAnotherDay(entry, PlanLog.ItemStarted)
-            || IsForAnotherDay(entry, PlanLog.TimeReduced);
-
-        bool IsForAnotherDay(string entry, string verb) =>
-            PlanLog.HasPrefix(entry, verb)
-            && !entry.StartsWith(PlanLog.FormatEntry(verb, day.Date), StringComparison.Ordinal);
+        bool IsExpired(PlanEvent entry) =>
+            entry is DayStarted or DayItemStarted or TimeReduced && entry.Date != day.Date;
     }
 
     /// <summary>Starts an interview plan, keeping an earlier plan's log, such as the designs read.</summary>
@@ -63,9 +56,6 @@ internal sealed class PlanLogWriter(FollowedPlans plans, SavedItemStore savedIte
     {
         var timeZone = VisitorLocale.TimeZone ?? TimeZoneInfo.Utc;
         await plans.Follow(user, preset?.Slug ?? DayReader.Slug, dates, minutes, timeZone.Id);
-        await plans.UpdateCompleted(
-            user,
-            [PlanLog.FormatEntry(PlanLog.RoundChosen, dates.First, $"{round}")],
-            entry => PlanLog.HasPrefix(entry, PlanLog.RoundChosen));
+        await plans.UpdateLog(user, [new RoundChosen(dates.First, round)], entry => entry is RoundChosen);
     }
 }

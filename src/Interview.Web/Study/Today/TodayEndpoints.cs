@@ -83,22 +83,22 @@ internal static class TodayEndpoints
     private static Task<IResult> ReduceTime([FromForm] string? minutes, PlanLogWriter planLog, HttpContext context) =>
         context.RunWithDay(async day =>
         {
-            List<string> added = [];
+            List<PlanEvent> added = [];
             if (FormText.ParseInt(minutes) is { } left && LessTime.Offered.Contains(left))
             {
                 var done = day.List.Items.SelectMany(item => item.DoneKeys);
-                added.Add(PlanLog.FormatEntry(PlanLog.TimeReduced, day.Date, done.Prepend($"{left}")));
+                added.Add(new TimeReduced(day.Date, new LessTime(left, [.. done])));
             }
 
-            await planLog.Write(day, added, entry => PlanLog.HasPrefix(entry, PlanLog.TimeReduced));
+            await planLog.Write(day, added, entry => entry is TimeReduced);
             return null;
         });
 
     private static Task<IResult> SetDayEnded([FromForm] string? ended, PlanLogWriter planLog, HttpContext context) =>
         context.RunWithDay(async day =>
         {
-            var endedEntry = PlanLog.FormatEntry(new StudyAction(day.Date, StudyActionKind.Ended));
-            List<string> added = [];
+            var endedEntry = new ActionTaken(day.Date, StudyActionKind.Ended);
+            List<PlanEvent> added = [];
             if (ended != "no")
             {
                 added.Add(endedEntry);
@@ -145,8 +145,7 @@ internal static class TodayEndpoints
             _ => Undo(StudyActionKind.Closed),
         };
 
-        // A log entry starts with the action's kind and ends with its topic.
         Task Undo(params StudyActionKind[] kinds) => planLog.Write(day, [], entry =>
-            kinds.Any(kind => PlanLog.HasPrefix(entry, $"{kind}")) && topics.Contains(entry.Split(' ')[^1]));
+            entry is ActionTaken action && kinds.Contains(action.Kind) && topics.Contains(action.Subject));
     }
 }

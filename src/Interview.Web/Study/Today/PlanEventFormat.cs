@@ -1,0 +1,63 @@
+using System.Globalization;
+using Interview.Data.Plans;
+using Interview.Practice.Coaching;
+using Interview.Questions;
+
+namespace Interview.Web.Study.Today;
+
+/// <summary>Converts between a plan's events and the keys of <see cref="FollowedPlan.Ticks"/>.</summary>
+/// <remarks>A key is a verb, a date, and arguments, with spaces between them. The format is released.</remarks>
+internal static class PlanEventFormat
+{
+    public static string Write(PlanEvent entry)
+    {
+        var date = PlanLog.FormatDate(entry.Date);
+        var key = entry switch
+        {
+            DayTakenOff => $"off {date}",
+            InterviewScheduled => $"interview {date}",
+            InterviewDebriefed debrief => $"went {date} {debrief.Verdict}",
+            InterviewQuestionSaved saved => $"asked {date} {saved.QuestionId}",
+            RoundChosen chosen => $"round {date} {chosen.Round}",
+            ReviewsPaused => $"paused {date}",
+            TimeReduced { Time: var time } =>
+                FormattableString.Invariant($"less {date} {time.Minutes} {string.Join(' ', time.DoneBefore)}"),
+            DayStarted => $"started {date}",
+            DayItemStarted item => $"began {date} {item.ItemKey} {item.SessionUrl}",
+            ActionTaken action => $"{action.Kind} {date} {action.Subject}",
+        };
+        return key.TrimEnd();
+    }
+
+    /// <summary>Returns null for a key that's no event.</summary>
+    public static PlanEvent? Parse(string key)
+    {
+        if (key.Split(' ') is not [var verb, var day, .. var words] || PlanLog.ParseDate(day) is not { } date)
+        {
+            return null;
+        }
+
+        return (verb, words) switch
+        {
+            ("off", _) => new DayTakenOff(date),
+            ("interview", _) => new InterviewScheduled(date),
+            ("went", _) => new InterviewDebriefed(date, string.Concat(words)),
+            ("asked", [var id, ..]) => new InterviewQuestionSaved(date, id),
+            ("round", [var name, ..]) when Enum.TryParse<RoundKind>(name, out var round) =>
+                new RoundChosen(date, round),
+            ("paused", _) => new ReviewsPaused(date),
+            ("less", [var left, .. var done]) when int.TryParse(left, CultureInfo.InvariantCulture, out var minutes) =>
+                new TimeReduced(date, new LessTime(minutes, [.. done])),
+            ("started", _) => new DayStarted(date),
+            ("began", [var item, var url, ..]) => new DayItemStarted(date, item, url),
+            _ when Enum.TryParse<StudyActionKind>(verb, out var kind) =>
+                new ActionTaken(date, kind, string.Concat(words)),
+            _ => null,
+        };
+    }
+
+    /// <summary>Adds and removes a plan's events atomically. Keys that are no events stay.</summary>
+    public static Task UpdateLog(
+        this FollowedPlans plans, Guid user, IEnumerable<PlanEvent> added, Func<PlanEvent, bool> isRemoved) =>
+        plans.UpdateCompleted(user, [.. added.Select(Write)], key => Parse(key) is { } entry && isRemoved(entry));
+}
