@@ -19,7 +19,7 @@ public sealed class WaitingTests(Chromium chromium, AppProcess app) : BrowserTes
     public async Task A_solo_mock_says_that_it_is_waiting_and_does_not_count_that_time()
     {
         await Solo.Start();
-        var clock = Page.Locator("answer-clock");
+        var clock = Page.Locator("[kind=answering]");
         var button = Solo.Button("I'm done asking");
         var held = await HoldPosts();
 
@@ -33,7 +33,7 @@ public sealed class WaitingTests(Chromium chromium, AppProcess app) : BrowserTes
 
         await Expect(Solo.Button("Next")).ToBeVisibleAsync();
         await Expect(Page.Notice()).ToBeHiddenAsync();
-        await Expect(clock).ToHaveAttributeAsync("data-seconds", seconds);
+        await Expect(clock).ToHaveAttributeAsync("seconds", seconds);
         await Expect(clock.Locator("time")).ToHaveTextAsync(time);
     }
 
@@ -141,7 +141,7 @@ public sealed class WaitingTests(Chromium chromium, AppProcess app) : BrowserTes
         await Visitor.Context.SetOfflineAsync(false);
 
         await Expect(Page.Notice()).ToBeHiddenAsync();
-        var time = Page.Locator("answer-clock time");
+        var time = Page.Locator("[kind=answering] time");
         await Expect(time).Not.ToHaveTextAsync(await time.InnerTextAsync());
     }
 

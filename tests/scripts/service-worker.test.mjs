@@ -152,7 +152,7 @@ test("pages that were saved before their files moved still work if the update fa
 test("a saved guide can load its picture's modules offline", async () => {
   const worker = startWorker();
   await worker.get("/guides/replication", serve({
-    "/guides/replication": '<scenario-widget data-painter-src="/simulations/stage/lanes.js">',
+    "/guides/replication": '<scenario-widget data-loads="simulations/widget/widget.js">',
     "/simulations/modules": '["/simulations/stage/lanes.js", "/simulations/stage/paint.js"]',
     "/simulations/stage/lanes.js": 'export { text } from "./paint.js";',
     "/simulations/stage/paint.js": "Saved module",

@@ -1,5 +1,14 @@
+customElements.define("passkey-button", class extends HTMLElement {
+  connectedCallback() {
+    this.onclick = (event) => {
+      event.preventDefault();
+      fill(this.closest("form"));
+    };
+  }
+});
+
 // Fills in a form with a passkey: gets a challenge, lets the browser answer it, and sends the answer.
-export async function fill(form) {
+async function fill(form) {
   const status = form.querySelector("[role=status]");
   status.textContent = "";
   const challenge = await fetch(form.dataset.challenge, { method: "POST", body: new FormData(form) });

@@ -53,7 +53,7 @@ export class InterviewSteps {
   #updateButtons() {
     const isLast = this.current === this.last;
     const next = this.#root.querySelector("[data-go='1']");
-    next?.replaceChildren(this.current === 0 ? "Start" : "Next");
+    next?.replaceChildren(next.getAttribute(this.current === 0 ? "data-label-start" : "data-label-next") ?? "");
     next?.toggleAttribute("hidden", isLast);
     this.#root.querySelector("[data-go='-1']")?.toggleAttribute("hidden", this.current === 0);
     this.#root.querySelector(".question-actions [type=submit]")?.toggleAttribute("hidden", !isLast);

@@ -96,23 +96,15 @@ class LiveInterview extends PollingElement {
   #hasFailed = false;
   /** A move starts from what the previous one showed, so it waits for that. */
   #moving = Promise.resolve();
-  #startedAt = 0;
-  #clock = 0;
   #steps = new InterviewSteps(this, () => this.#followStep());
 
   connectedCallback() {
     super.connectedCallback();
     this.#steps.restore();
     this.addEventListener("click", (event) => this.#goOn(event));
-    this.#clock = window.setInterval(() => this.#tick(), 250);
     this.onsubmit = (/** @type {SubmitEvent} */ event) => { this.#show(event); };
     this.addEventListener("input", uncheckContradictions, true);
     this.addEventListener("click", confirmDiscard, true);
-  }
-
-  disconnectedCallback() {
-    super.disconnectedCallback();
-    clearInterval(this.#clock);
   }
 
   /** The candidate follows whoever showed them a question, but not a colleague who only reads along. */
@@ -128,22 +120,23 @@ class LiveInterview extends PollingElement {
     }
 
     this.#screen = screen;
-    this.#startedAt = screen.seconds === null ? 0 : Date.now() - screen.seconds * 1000;
+    const clock = this.querySelector("live-clock");
+    clock?.setAttribute("seconds", String(screen.seconds ?? 0));
+    clock?.toggleAttribute("running", screen.seconds !== null && !screen.isOver);
     const shown = describe(screen);
     this.setText("#shown", this.#hasFailed ? `That didn't go through. ${shown}` : shown);
-    this.querySelector("#clock")?.toggleAttribute("hidden", !this.#startedAt);
-    this.querySelectorAll("[name=show][value=board]").forEach((button) =>
-      button.replaceChildren(screen.showsBoard ? "Hide whiteboard" : "Show whiteboard"));
+    this.querySelector("#clock")?.toggleAttribute("hidden", screen.seconds === null);
     this.querySelector("#end")?.toggleAttribute("hidden", screen.isOver);
     if (screen.drawing !== null) {
       this.querySelector(".live-board white-board")?.setAttribute("value", screen.drawing);
     }
     this.#followStep();
     updateLink(screen.link);
-    for (const button of this.querySelectorAll("[name=show][data-hide]")) {
-      const isShowing = shows(screen, button.getAttribute("value") ?? "");
-      const label = button.getAttribute(isShowing ? "data-hide" : "data-show");
-      button.toggleAttribute("data-showing", isShowing);
+    for (const button of this.querySelectorAll("[name=show][data-label-hide]")) {
+      const value = button.getAttribute("value") ?? "";
+      const isShowing = value === "board" ? screen.showsBoard : shows(screen, value);
+      const label = button.getAttribute(isShowing ? "data-label-hide" : "data-label-show");
+      button.toggleAttribute("data-showing", isShowing && value !== "board");
       if (button.textContent !== label) {
         button.textContent = label;
       }
@@ -184,17 +177,11 @@ class LiveInterview extends PollingElement {
       await this.poll(); // The page may have only just loaded.
     }
 
-    if (to === 0 && !this.#startedAt && !this.#screen.isOver) {
+    if (to === 0 && this.#screen.seconds === null && !this.#screen.isOver) {
       await this.#send(""); // starts the clock
     } else if (this.#isPresenting && parseInt(this.#screen.shown) === from) {
       await this.#send(`${to}`);
     }
-  }
-
-  #tick() {
-    const isRunning = this.#startedAt > 0 && !this.#screen.isOver;
-    const seconds = Math.floor(isRunning ? (Date.now() - this.#startedAt) / 1000 : this.#screen.seconds ?? 0);
-    this.setText("[role=timer]", `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`);
   }
 
   /** Pressing a button again hides what it showed. @param {string} button */
@@ -267,11 +254,15 @@ function describe(screen) {
   return screen.showsBoard ? "Showing the whiteboard" : "Showing nothing";
 }
 
-/** The draft has a whole interview's notes. @param {Event} event */
+/** The draft has a whole interview's notes. The press is repeated once it's confirmed. @param {Event} event */
 function confirmDiscard(event) {
-  const discards = event.target instanceof Element && event.target.matches("saved-draft > button");
-  if (discards && !confirm("Delete all your notes and scores for this interview?")) {
+  const target = /** @type {Element} */ (event.target);
+  const question = document.getElementById("discard-notes");
+  if (target.matches("#discard-notes [data-confirms]")) {
+    /** @type {HTMLElement | null} */ (document.querySelector("saved-draft > button"))?.click();
+  } else if (target.matches("saved-draft > button") && !question?.matches(":popover-open")) {
     event.stopPropagation();
+    question?.showPopover();
   }
 }
 

@@ -82,7 +82,7 @@ customElements.define("design-runner", class extends HTMLElement {
   /** @param {Event} event */
   #handleClick({ target }) {
     const button = /** @type {Element} */ (target).closest("button");
-    const { runsDesign, shows, closesRun, resetsBoard } = button?.dataset ?? {};
+    const { runsDesign, shows, closesRun } = button?.dataset ?? {};
     const board = this.#board;
     if (runsDesign !== undefined) {
       this.#find(".design-step").replaceChildren();
@@ -92,7 +92,7 @@ customElements.define("design-runner", class extends HTMLElement {
       this.#show("h2", shows === "task");
     } else if (closesRun !== undefined) {
       this.querySelector("dialog")?.close();
-    } else if (resetsBoard !== undefined && board && confirm("Discard your changes to this drawing?")) {
+    } else if (board && button?.matches("#reset-board [data-confirms]")) {
       board.value = board.getAttribute("value") ?? "";
       board.confirm({});
     }
@@ -146,7 +146,6 @@ customElements.define("design-runner", class extends HTMLElement {
     if (response?.ok && response.page) {
       const widget = /** @type {HTMLElement | null} */ (response.page.querySelector("scenario-widget"));
       widget?.setAttribute("data-body", body);
-      widget?.removeAttribute("data-loads"); // A fragment's URL has no fingerprint, so the module would load twice.
       this.#find(".design-step").replaceChildren(...response.page.body.childNodes);
       this.#showProgress(widget ? widget.getAttribute("data-challenge-hint") : "");
       if (focus) {
@@ -154,9 +153,6 @@ customElements.define("design-runner", class extends HTMLElement {
       }
 
       this.#announce();
-      if (widget) {
-        await import(new URL(this.dataset.widgetSrc ?? "", document.baseURI).href);
-      }
     }
   }
 

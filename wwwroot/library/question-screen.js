@@ -310,12 +310,7 @@ class QuestionScreen extends HTMLElement {
 
   /** After a final miss, the main button shows the correct run before it moves on. */
   #offerCorrectRun() {
-    const button = this.#mainButton;
-    if (button) {
-      const isOffered = this.#findCorrectRunInput() !== undefined;
-      button.toggleAttribute("data-opens-run", isOffered);
-      button.ariaLabel = isOffered ? "Show the correct run" : null;
-    }
+    this.#mainButton?.toggleAttribute("data-opens-run", this.#findCorrectRunInput() !== undefined);
   }
 
   #showCorrectRun() {
@@ -379,9 +374,9 @@ class QuestionScreen extends HTMLElement {
     } else if (target.matches(".option[data-tab] input")) {
       this.#toggleTab(target);
     } else if (target.closest("[data-asks]")) {
-      const { asks = "", material = "" } = /** @type {HTMLElement} */ (target.closest("[data-asks]")).dataset;
+      const { material = "" } = /** @type {HTMLElement} */ (target.closest("[data-asks]")).dataset;
       const receipt = target.closest("[data-receipt]")?.getAttribute("data-receipt") ?? "";
-      import(new URL(asks, document.baseURI).href).then(({ openAskDialog }) => openAskDialog(material, receipt));
+      import("./speaking/ask.js").then(({ openAskDialog }) => openAskDialog(material, receipt));
     }
   }
 

@@ -1,4 +1,41 @@
-// The few things that a page cannot do without a script: the clock of an exam, keys, and coming back.
+// The few things that a page cannot do without a script: loading other scripts, keys, and coming back.
+
+// Each script runs once, even if a fetched part names it without its fingerprint. Browsers can cache a failed import,
+// so each retry has a new URL fragment.
+const scripts = new Map();
+const retryFragments = new Map();
+const getScriptName = ({ dataset }) => dataset.loads.replace(/\.[a-z0-9]{10}\.js$/, ".js");
+function importScript(element) {
+  const name = getScriptName(element);
+  if (!scripts.has(name)) {
+    const url = new URL(element.dataset.loads + (retryFragments.get(name) ?? ""), document.baseURI);
+    scripts.set(name, import(url).catch((error) => {
+      scripts.delete(name);
+      retryFragments.set(name, `#${Date.now()}`);
+      throw error;
+    }));
+  }
+
+  return scripts.get(name);
+}
+
+// [data-loads="file"]: the script comes as soon as the element is in the page, however it got there.
+function loadScriptsOf(node) {
+  if (node instanceof Element) {
+    [node, ...node.querySelectorAll("[data-loads]")]
+      .filter((element) => element.matches("[data-loads]:not([data-on-demand])")).forEach(importScript);
+  }
+}
+
+// With [data-on-demand], it waits until it's asked for by name.
+const onDemandScripts = new Map([...document.querySelectorAll("[data-on-demand]")]
+  .map((element) => [getScriptName(element), element.cloneNode()]));
+const loadScript = (name) => importScript(onDemandScripts.get(name));
+
+new MutationObserver((changes) => changes.forEach(({ type, target, addedNodes }) =>
+  (type === "attributes" ? [target] : addedNodes).forEach(loadScriptsOf)))
+  .observe(document, { childList: true, subtree: true, attributeFilter: ["data-loads"] });
+loadScriptsOf(document.documentElement);
 
 // The framework's script; a lost circuit is asked for again at once, then every few seconds, for an hour.
 const reconnectionOptions = {
@@ -19,7 +56,7 @@ function configureSignalR(builder) {
   builder.withStatefulReconnect({ bufferSize: 2 ** 24 }); // the default slows uploads
   builder.build = () => {
     const connection = build();
-    import(dialog.dataset.src).then((waiting) => waiting.trackCircuit(connection), () => {}); // it's optional
+    loadScript("shared/waiting.js").then((waiting) => waiting.trackCircuit(connection), () => {}); // it's optional
     importDrafts();
     needsCircuit = true;
     connection.onclose(() => hasBeenLive || setTimeout(reloadOnceItAnswers, 1000));
@@ -38,12 +75,8 @@ let leftAt = -Infinity;
 const isLeaving = () => performance.now() - leftAt < 60000;
 window.isLeaving = isLeaving;
 
-// Resolves to page-updates.js, or null. Browsers can cache a failed import, so each retry has a new URL fragment.
-let retryFragment = "";
-window.importPageUpdates = () => import(document.documentElement.dataset.pageUpdatesSrc + retryFragment).catch(() => {
-  retryFragment = `#${Date.now()}`;
-  return null;
-});
+// Resolves to page-updates.js, or null.
+window.importPageUpdates = () => loadScript("shared/page-updates.js").catch(() => null);
 window.addEventListener("beforeunload", () => { leftAt = performance.now(); });
 window.addEventListener("submit", ({ target, defaultPrevented }) => { // iOS has no beforeunload
   leftAt = target.matches("[method=post]") && !defaultPrevented ? performance.now() : leftAt;
@@ -176,43 +209,6 @@ if (!document.querySelector(".live .quiz") || !document.cookie.includes("time-zo
 }
 window.Blazor.addEventListener("enhancedload", reportTimeZone);
 
-// <count-down seconds="90">: the server says how much is left, at every rendering anew.
-class CountDown extends HTMLElement {
-  static observedAttributes = ["seconds"];
-  #end = 0;
-  #timer = 0;
-
-  connectedCallback() {
-    this.#timer = setInterval(() => this.#show(), 1000);
-    this.#show();
-  }
-
-  disconnectedCallback() {
-    clearInterval(this.#timer);
-  }
-
-  attributeChangedCallback(name, before, seconds) {
-    this.#end = performance.now() + Number(seconds) * 1000;
-    this.#show();
-    if (Number(seconds) > 0) {
-      this.dispatchEvent(new Event("timeadded", { bubbles: true }));
-    }
-  }
-
-  #show() {
-    const left = Math.max(0, Math.round((this.#end - performance.now()) / 1000));
-    this.textContent = left > 60 ? `${Math.ceil(left / 60)} min left` : `${left} s left`; // ticking seconds distract
-    this.toggleAttribute("data-late", left < 300);
-    if (this.#end > 0 && this.#end <= performance.now()) {
-      this.dispatchEvent(new Event("timeup", { bubbles: true }));
-    }
-  }
-}
-
-if (!customElements.get("count-down")) {
-  customElements.define("count-down", CountDown);
-}
-
 // A key that is held down and the second half of a double click do nothing: the same button means something else by then.
 document.addEventListener("keydown", (event) => {
   if (event.key === "Enter" && event.repeat && (event.target.closest?.("[data-keys]") ?? scopeOf("Enter"))) {
@@ -236,7 +232,7 @@ document.addEventListener("click", (event) => {
 }, true);
 
 if (navigator.maxTouchPoints > 0) {
-  import(document.documentElement.dataset.touchSlidersSrc);
+  loadScript("shared/touch-sliders.js");
 }
 
 // Keys 1 to 9 pick within the group that has the focus, else within the first that knows the key; Enter does what its main
@@ -415,9 +411,7 @@ window.Blazor.addEventListener("enhancedload", () => {
   }
 });
 
-// [data-loads="file"]: an element with a script of its own, which comes with the first page that has one.
-function loadScripts() {
-  document.querySelectorAll("[data-loads]").forEach((element) => import(new URL(element.dataset.loads, document.baseURI)));
+function loadFormScripts() {
   loadTextLimits();
   loadWaiting();
   const hasUnsentDraft = Object.keys(localStorage).some((key) => key.startsWith("draft "));
@@ -427,34 +421,31 @@ function loadScripts() {
 }
 
 // Any use of a page loads drafts.js, so that it's there before a link or a dialog brings a form.
-let draftsImport = null;
-let draftsFragment = "";
 function importDrafts() {
-  draftsImport ??= window.drafts ?? import(document.documentElement.dataset.draftsSrc + draftsFragment).catch(() => {
-    draftsFragment = `#${Date.now()}`;
-    draftsImport = null;
-  });
+  if (!window.drafts) {
+    loadScript("shared/drafts.js").catch(() => {});
+  }
 }
 
 // Pages with no request to spare get it on first use.
 function loadWaiting(use) {
   const isDeferred = !use && location.pathname.startsWith("/questions/");
   if (!isDeferred && document.querySelector(`saved-draft, form[data-enhance]${use ? ", [method=post]" : ""}`)) {
-    import(dialog.dataset.src).catch(() => {});
+    loadScript("shared/waiting.js").catch(() => {});
   }
 }
 
 function loadTextLimits() {
   if (document.querySelector("[data-max-length], .live")) {
-    import(new URL(document.getElementById("text-limit-status").dataset.src, document.baseURI));
+    loadScript("shared/text-limits.js");
   }
 }
 
-loadScripts();
+loadFormScripts();
 document.addEventListener("focusin", loadTextLimits);
 ["pointerdown", "keydown", "input"].forEach((use) => document.addEventListener(use, loadWaiting, true));
 ["pointerdown", "keydown", "click"].forEach((use) => document.addEventListener(use, importDrafts, true));
-window.Blazor.addEventListener("enhancedload", loadScripts);
+window.Blazor.addEventListener("enhancedload", loadFormScripts);
 
 // After a link, the framework shows the next page before its own stylesheets have loaded. It stays blank until they
 // have, as it would after a full load, but for three seconds at most.
@@ -466,13 +457,6 @@ window.Blazor.addEventListener("enhancedload", async () => {
     await Promise.all(loading.map((link) => new Promise((resolve) => { link.onload = link.onerror = resolve; })));
     document.getElementById(location.hash.slice(1))?.scrollIntoView(); // the styles have moved it
     blank.cancel();
-  }
-});
-
-// <with-script src="file">: the same for a part that a live page may show at any time.
-customElements.define("with-script", class extends HTMLElement {
-  connectedCallback() {
-    import(new URL(this.getAttribute("src"), document.baseURI));
   }
 });
 
@@ -488,16 +472,6 @@ function showActiveDoors() {
 
 showActiveDoors();
 window.Blazor.addEventListener("enhancedload", showActiveDoors);
-
-// [data-script="file"]: a form that a script fills in; it is loaded when the form is sent.
-document.addEventListener("submit", async (event) => {
-  const { script } = event.target.dataset;
-  if (script) {
-    event.preventDefault();
-    const { fill } = await import(new URL(script, document.baseURI));
-    await fill(event.target);
-  }
-});
 
 // [data-copy="id"]: copies what stands in that field, or selects it where the browser lets nobody copy.
 document.addEventListener("click", async (event) => {

@@ -2,7 +2,7 @@
 // Fetches a server-rendered page in the background, and patches parts of it into the current page.
 //
 // Scripts that must start offline or within the request budget import this module on first use, with
-// window.importPageUpdates(). Its URL is in <html data-page-updates-src>, so the service worker saves it with the page.
+// window.importPageUpdates(). App.razor names it, so the service worker saves it with the page.
 // The worker saves only files that a page's HTML names, so a script that runs offline can't have static imports.
 
 /**

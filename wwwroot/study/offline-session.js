@@ -132,7 +132,7 @@ class Card {
     if (hints === this.key.hintCount || (this.key.eliminated && outcome)) {
       button?.remove();
     } else if (hints > 0) {
-      button?.replaceChildren("Hint 2");
+      button?.replaceChildren(button.getAttribute("data-label-next") ?? "");
     }
   }
 
@@ -216,7 +216,7 @@ class Card {
     find(this.form, ".answer").setAttribute("data-revealed", "");
     findAll(this.screen, "[name=help]").forEach((button) => button.remove());
     const main = find(this.screen, ".question-actions .primary");
-    main.textContent = "Next";
+    find(main, "span").textContent = main.dataset.labelNext ?? "";
     main.removeAttribute("data-checks");
   }
 

@@ -89,9 +89,4 @@ public sealed class WidgetModel
     public Func<string, string> Rename { get; init; } = label => label;
 
     public string PageUrl { get; }
-
-    /// <summary>The script that draws the picture.</summary>
-    public string PainterUrl => Frame.Race is null
-        ? $"/simulations/stage/{Frame.Picture.GetProperty("kind")}.js"
-        : "/simulations/widget/race.js";
 }

@@ -37,7 +37,8 @@ public sealed class LiveInterviewTests(Chromium chromium, AppProcess app)
         await Press("Play the run");
         await Expect(candidate.Page.Locator(".interview-run")).ToBeVisibleAsync();
         await Press("Next");
-        await Press("Discard draft"); // Playwright declines the confirmation
+        await Press("Discard draft");
+        await Press("Cancel");
         await Page.GetByLabel("Strong yes").CheckAsync();
         await Press("Submit scorecard");
         await Expect(Page.Locator(".scorecards")).ToContainTextAsync("Drew the overlap");

@@ -31,7 +31,7 @@ public sealed class SoloTests(Chromium chromium, AppProcess app) : BrowserTest(c
     [Fact]
     public async Task The_clock_stands_still_during_feedback_and_a_pause_and_outlasts_a_reload()
     {
-        var clock = Page.Locator("answer-clock time");
+        var clock = Page.Locator("[kind=answering] time");
         await Page.Clock.InstallAsync();
         await Solo.Start();
         await Page.Clock.RunForAsync("10:00");
@@ -45,7 +45,7 @@ public sealed class SoloTests(Chromium chromium, AppProcess app) : BrowserTest(c
         await AssertStandsStill("^2[345]:");
 
         await Page.ReloadAsync();
-        await Expect(Page.Locator("answer-clock button")).ToHaveAttributeAsync("aria-pressed", "true");
+        await Expect(Page.Locator("[kind=answering] button")).ToHaveAttributeAsync("aria-pressed", "true");
         await AssertStandsStill("^2[345]:");
 
         async Task AssertStandsStill(string pattern)

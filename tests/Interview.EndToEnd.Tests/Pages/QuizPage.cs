@@ -39,7 +39,7 @@ public sealed class QuizPage(IPage page, ILocator? form = null)
     /// <summary>The number of the option whose feedback is open.</summary>
     public ILocator OpenTabNumber => Answer.Locator(".option[data-tab]:has(:checked) .option-key");
 
-    public ILocator Clock => page.Locator("count-down");
+    public ILocator Clock => page.Locator("live-clock[kind=deadline]");
 
     /// <summary>The session in the page's address.</summary>
     public Guid Session => Guid.Parse(new Uri(page.Url).Segments[3].TrimEnd('/'));

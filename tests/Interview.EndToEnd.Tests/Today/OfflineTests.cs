@@ -65,7 +65,9 @@ public sealed class OfflineTests(Chromium chromium, AppProcess app)
                     const html = await (await caches.match(guide)).text();
                     const page = new DOMParser().parseFromString(html, "text/html");
                     for (const { dataset } of page.querySelectorAll("scenario-widget")) {
-                        results.push(await import(dataset.painterSrc).then(() => "loaded", () => guide));
+                        const { race, picture } = JSON.parse(dataset.frame);
+                        const painter = race ? "widget/race" : `stage/${picture.kind}`;
+                        results.push(await import(`/simulations/${painter}.js`).then(() => "loaded", () => guide));
                     }
                 }
                 return results;

@@ -59,7 +59,7 @@ public sealed class InterviewRunTests(AppWithClock app) : IClassFixture<AppWithC
         var scorecard = await interview.Owner.Browser.Page(interview.Url);
 
         Assert.DoesNotContain("tickets", played, StringComparison.Ordinal);
-        Assert.Null(scorecard.QuerySelector("[data-show='Play the run']"));
+        Assert.Null(scorecard.QuerySelector("[data-label-show='Play the run']"));
     }
 
     [Fact]

@@ -20,7 +20,7 @@ public sealed class TimedExerciseTests(ExerciseApp app) : IClassFixture<Exercise
     {
         var room = await Start();
         Has(await _candidate.Page(List), $"a[href='{room}']", "In progress");
-        Assert.NotNull((await _candidate.Page(room)).QuerySelector("round-clock[running]"));
+        Assert.NotNull((await _candidate.Page(room)).QuerySelector("live-clock[running]"));
 
         Has(await Run(room, CodeSamples.Broken), "#lines", "Attempt 1: Broken", "An update was lost.");
         Has(await Act(_candidate, room, "hint"), "#lines", "How many steps");

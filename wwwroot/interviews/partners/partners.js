@@ -2,10 +2,9 @@
 
 import { FeedbackLetter } from "./letter.js";
 import { PartnerPulse } from "./pulse.js";
-import { TimeLeft } from "./time-left.js";
 import { WeekGrid } from "./week.js";
 
 const elements = {
-  "feedback-letter": FeedbackLetter, "partner-pulse": PartnerPulse, "time-left": TimeLeft, "week-grid": WeekGrid,
+  "feedback-letter": FeedbackLetter, "partner-pulse": PartnerPulse, "week-grid": WeekGrid,
 };
 Object.entries(elements).forEach(([name, element]) => customElements.get(name) || customElements.define(name, element));

@@ -16,7 +16,7 @@ export function saidIn(line) {
 export function shape(part) {
   const copy = part.cloneNode(true);
   copy.querySelectorAll(`progress, saved-draft, ${computed}`).forEach((one) => one.remove());
-  copy.querySelectorAll("round-clock").forEach((clock) => {
+  copy.querySelectorAll("live-clock").forEach((clock) => {
     clock.textContent = "";
     clock.removeAttribute("seconds");
   });

@@ -2,7 +2,6 @@
 // the partner's page, another tab and this one show the same.
 
 import { fetchPage } from "../../shared/page-updates.js";
-import "./clock.js";
 import { Layout } from "./layout.js";
 import { replace, shape } from "./parts.js";
 import { attendScript } from "./script.js";
@@ -224,7 +223,6 @@ class MockRoom extends HTMLElement {
 
     this.dataset.latest = room.dataset.latest;
     this.#take(page);
-    this.querySelectorAll("[data-loads]").forEach((one) => import(new URL(one.dataset.loads, document.baseURI)));
     this.#tell("");
     this.#arrange();
   }

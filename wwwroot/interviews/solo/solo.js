@@ -1,9 +1,10 @@
 // @ts-check
-// What a solo mock adds to the quiz's screen: the calculator, the clock, the whiteboard's saving, and two dialogs.
+// What a solo mock adds to the quiz's screen: the calculator, the whiteboard's saving, and two dialogs.
 import { openVersions } from "../room/versions.js";
 import { calculate } from "../sizing/calculator.js";
-import { AnswerClock } from "./clock.js";
 import { listPointed, startSpokenStep } from "./defend.js";
+
+/** @typedef {import("../../shared/clock.js").LiveClock} LiveClock */
 
 /** @type {(selector: string, root?: ParentNode) => HTMLInputElement | null} */
 const find = (selector, root = document) => root.querySelector(selector);
@@ -78,8 +79,8 @@ function handleKey(event) {
 /** Adds what's outside the step's form: the time, and the boxes that are pointed at. @param {FormDataEvent} event */
 function completeForm({ target, formData }) {
   if (/** @type {Element} */ (target).matches(".solo .question")) {
-    const clock = /** @type {AnswerClock | null} */ (document.querySelector("answer-clock"));
-    formData.set("seconds", String(clock?.seconds ?? 0));
+    const clock = /** @type {LiveClock | null} */ (document.querySelector("live-clock[kind=answering]"));
+    formData.set("seconds", String(clock?.seconds ?? clock?.getAttribute("seconds") ?? 0));
     listPointed().forEach((id) => formData.append("pointed", id));
   }
 }
@@ -131,7 +132,6 @@ class StepStart extends HTMLElement {
   }
 }
 
-customElements.define("answer-clock", AnswerClock);
 customElements.define("step-start", StepStart);
 document.addEventListener("input", handleEdit);
 document.addEventListener("change", handleEdit);

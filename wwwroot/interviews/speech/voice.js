@@ -86,11 +86,6 @@ export function placeOf(at, parts) {
     : { index, seconds: Math.max(0, at - parts[index].start) / 1000 };
 }
 
-const clock = (ms) => {
-  const seconds = Math.floor(ms / 1000);
-  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
-};
-
 const heard = (target, name) => Promise.race([
   new Promise((resolve) => target.addEventListener(name, resolve, { once: true })),
   new Promise((resolve) => setTimeout(resolve, patienceMs)),
@@ -157,7 +152,7 @@ class Recording {
   }
 }
 
-// Both elements have a session, and parts that they keep when enhanced navigation puts back what the server sent.
+// Both elements have a session.
 class VoiceElement extends HTMLElement {
   static observedAttributes = ["session"];
   #left = new AbortController();
@@ -166,11 +161,7 @@ class VoiceElement extends HTMLElement {
 
   connectedCallback() {
     this.#left = new AbortController();
-    const { signal } = this.#left;
-    const content = new MutationObserver(() => this.complete());
-    content.observe(this, { childList: true });
-    signal.addEventListener("abort", () => content.disconnect());
-    this.connect(signal);
+    this.connect(this.#left.signal);
   }
 
   disconnectedCallback() {
@@ -183,44 +174,22 @@ class VoiceElement extends HTMLElement {
       this.connectedCallback();
     }
   }
-
-  // Puts its parts in, unless they are there.
-  hold(parts) {
-    if (parts.length !== this.childNodes.length || parts.some((part) => part.parentNode !== this)) {
-      this.replaceChildren(...parts);
-    }
-  }
 }
 
 // <voice-recorder session="…">: records a part from each press of Record to Stop, or to the end of the page.
 class VoiceRecorder extends VoiceElement {
-  #button = make("button", "Record", { type: "button" });
-  #time = make("span", "0:00", { class: "time", role: "timer", "aria-label": "Recorded" });
-  #note = make("span", "Recordings stay on this device.", { class: "aside" });
-  #status = make("p", "", { role: "status" });
   #recording = null;
   #isAsking = false;
   #earlierMs = 0;
 
-  constructor() {
-    super();
-    this.#button.addEventListener("click", () => this.#press());
-  }
-
-  complete() {
-    this.hold([this.#button, this.#time, this.#note, this.#status]);
-  }
+  get #button() { return this.querySelector("button"); }
 
   connect(signal) {
-    this.complete();
     this.#say("");
-    const timer = setInterval(() => this.#show(), 1000);
+    this.#button.addEventListener("click", () => this.#press(), { signal });
     window.addEventListener("pagehide", () => this.#recording?.stop(), { signal });
     document.addEventListener("visibilitychange", () => this.#recording?.flush(), { signal });
-    signal.addEventListener("abort", () => {
-      clearInterval(timer);
-      this.#recording?.stop();
-    });
+    signal.addEventListener("abort", () => this.#recording?.stop());
     document.addEventListener(changed, () => this.#count(), { signal });
     removeOld().catch(() => {}).then(() => this.#count());
   }
@@ -276,13 +245,16 @@ class VoiceRecorder extends VoiceElement {
 
   #show() {
     const isRecording = this.#recording !== null;
-    this.#button.firstChild.data = isRecording ? "Stop" : "Record"; // Safari drops a click on a replaced text node
+    const { labelRecord, labelStop } = this.#button.dataset;
+    this.#button.firstChild.data = isRecording ? labelStop : labelRecord; // Safari drops a click on a replaced node
     this.toggleAttribute("data-recording", isRecording);
-    this.#time.textContent = clock(this.#earlierMs + (isRecording ? Date.now() - this.#recording.start : 0));
+    const clock = this.querySelector("live-clock");
+    clock.setAttribute("seconds", (this.#earlierMs + (isRecording ? Date.now() - this.#recording.start : 0)) / 1000);
+    clock.toggleAttribute("running", isRecording);
   }
 
   #say(text) {
-    this.#status.textContent = text;
+    this.querySelector("[role=status]").textContent = text;
   }
 }
 
@@ -290,7 +262,7 @@ class VoiceRecorder extends VoiceElement {
 class VoicePlayback extends VoiceElement {
   #audio = make("audio", "", { controls: "", preload: "auto", "aria-label": "Your recording" });
   #download = make("button", "Download", { type: "button" });
-  #delete = make("button", "Delete", { type: "button", class: "quiet" });
+  #delete = make("button", "Delete", { type: "button", class: "quiet", popovertarget: "delete-recording" });
   #part = make("span", "", { class: "aside" });
   #expiry = make("p", expiry);
   #status = make("p", "", { role: "status" });
@@ -299,28 +271,33 @@ class VoicePlayback extends VoiceElement {
   #turn = 0;
   #measured = null;
   #isMeasuring = false;
-  #isSure = false; // about deleting
 
   constructor() {
     super();
     this.#audio.addEventListener("ended", () => this.#next());
     this.#audio.addEventListener("error", () => this.#say(unplayable));
     this.#download.addEventListener("click", () => this.#save());
-    this.#delete.addEventListener("click", (event) => this.#remove(event));
-    this.#delete.addEventListener("blur", () => this.#isSure && this.#ask(false));
   }
 
   // Without a recording it is empty, and the stylesheet hides it.
   complete() {
     const shown = [this.#audio, this.#part, this.#download, this.#delete, this.#expiry, this.#status];
-    this.hold(this.#parts.length > 0 ? shown : []);
+    const parts = this.#parts.length > 0 ? shown : [];
+    if (parts.length !== this.childNodes.length || parts.some((part) => part.parentNode !== this)) {
+      this.replaceChildren(...parts);
+    }
   }
 
   connect(signal) {
+    const content = new MutationObserver(() => this.complete()); // enhanced navigation puts back what the server sent
+    content.observe(this, { childList: true });
+    signal.addEventListener("abort", () => content.disconnect());
     document.addEventListener("click", ({ target }) => {
       const moment = target.closest?.("[data-at]");
       if (moment && this.#parts.length > 0) {
         this.#jump(Number(moment.dataset.at));
+      } else if (target.matches?.("#delete-recording [data-confirms]")) {
+        this.#remove();
       }
     }, { signal });
     document.addEventListener(changed, () => this.#open(signal), { signal });
@@ -438,25 +415,14 @@ class VoicePlayback extends VoiceElement {
     }
   }
 
-  async #remove({ detail }) {
-    if (!this.#isSure) {
-      this.#ask(true);
-    } else if (detail < 2) { // the second half of a double click is no second thought
-      this.#ask(false);
-      const isRemoved = await remove(this.session).then(() => true, () => false);
-      if (isRemoved) {
-        this.#close();
-        document.dispatchEvent(new Event(changed));
-      } else {
-        this.#say("The recording couldn't be deleted. Try again.");
-      }
+  async #remove() {
+    const isRemoved = await remove(this.session).then(() => true, () => false);
+    if (isRemoved) {
+      this.#close();
+      document.dispatchEvent(new Event(changed));
+    } else {
+      this.#say("The recording couldn't be deleted. Try again.");
     }
-  }
-
-  #ask(isAsking) {
-    this.#isSure = isAsking;
-    this.#delete.textContent = isAsking ? "Delete recording" : "Delete";
-    this.#say(isAsking ? "Press again to delete the recording from this device." : "");
   }
 
   #say(text) {

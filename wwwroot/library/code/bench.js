@@ -124,10 +124,15 @@ export class CodeBench extends HTMLElement {
   }
 
   // A touch keyboard has no Undo, so it asks before the learner's own code is replaced.
-  #mayReplace() {
+  #askToReplace(replace) {
     const buttons = [...this.querySelectorAll("[data-start]")];
     const isGiven = buttons.some(({ dataset }) => dataset.start === this.#editor.code);
-    return isGiven || !matchMedia("(pointer: coarse)").matches || confirm("Replace your code?");
+    if (isGiven || !matchMedia("(pointer: coarse)").matches) {
+      replace();
+    } else {
+      this.querySelector("#replace-code [data-confirms]").onclick = replace;
+      this.querySelector("#replace-code").showPopover();
+    }
   }
 
   // The last verdict and its solution don't belong beside other code.
@@ -151,11 +156,13 @@ export class CodeBench extends HTMLElement {
 
   #click(event) {
     const { start, says = "", opens, showsTask } = event.target.closest("[data-start]")?.dataset ?? {};
-    if (start !== undefined && this.#mayReplace()) {
-      this.#editor.replace(start);
-      this.#editor.focus();
-      this.#say(`${says} Undo brings your code back.`.trim());
-      showsTask === undefined || this.#showTask(opens);
+    if (start !== undefined) {
+      this.#askToReplace(() => {
+        this.#editor.replace(start);
+        this.#editor.focus();
+        this.#say(`${says} Undo brings your code back.`.trim());
+        showsTask === undefined || this.#showTask(opens);
+      });
     }
 
     // A link to a place on this page would load it again, without its verdict.

@@ -49,7 +49,7 @@ export class CodeRun extends HTMLElement {
   #begin() {
     this.#left.abort();
     const { signal } = this.#left = new AbortController();
-    const stage = this.#stage = new Stage(JSON.parse(this.getAttribute("run")));
+    const stage = this.#stage = new Stage(JSON.parse(this.getAttribute("run")), this.dataset);
     stage.root.style.opacity = 0;
     this.shadowRoot.replaceChildren(stage.root);
     const plays = this.hasAttribute("plays") && !isCalm();

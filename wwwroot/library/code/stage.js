@@ -26,7 +26,8 @@ function control(name, label, path) {
 export class Stage {
   opened = new Set(); // folds, by their first step
 
-  constructor(run) {
+  constructor(run, labels) {
+    this.labels = labels;
     this.run = run;
     this.root = element("section", { "aria-label": run.title },
       element("header", {}, element("b", {}, run.title), this.count = element("span")),
@@ -38,7 +39,7 @@ export class Stage {
       this.locals = element("dl", { class: "fields locals", "aria-label": "Arguments and local variables" }),
       element("div", { class: "controls" },
         this.back = control("back", "Step back", "M18 6l-9 6 9 6zM6 6v12"),
-        this.play = control("play", "Play", ""),
+        this.play = control("play", labels.labelPlay, ""),
         this.next = control("next", "Next step", "M6 6l9 6-9 6zM18 6v12"),
         this.ticks = element("div", { class: "ticks", "aria-hidden": "true" })));
     this.root.style.setProperty("--columns", Math.max(1, this.#columns.length));
@@ -75,7 +76,7 @@ export class Stage {
   }
 
   showPlaying(isPlaying, isLast) {
-    const label = isPlaying ? "Pause" : isLast ? "Play again" : "Play";
+    const label = isPlaying ? this.labels.labelPause : isLast ? this.labels.labelReplay : this.labels.labelPlay;
     this.play.setAttribute("aria-label", this.play.title = label);
     this.play.querySelector("path").setAttribute("d", isPlaying ? "M8 6v12M16 6v12" : "M9 6l9 6-9 6z");
     this.told.setAttribute("aria-live", isPlaying ? "off" : "polite");

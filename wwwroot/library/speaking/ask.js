@@ -11,7 +11,7 @@ const markup = `
     <label class="field"><span>Your question</span><input type="text" required /></label>
     <p class="aside" data-goes></p>
     <div class="actions">
-      <button class="primary" data-does="ask"></button>
+      <button class="primary" data-does="ask">Ask</button>
       <button type="button" data-does="copy">Copy for my assistant</button>
       <button type="button" class="quiet" data-does="close">Close</button>
     </div>
@@ -53,8 +53,11 @@ class AskDialog {
     });
     this.#find("[data-does=copy]").addEventListener("click", () => this.#copy());
     this.#find("[data-does=close]").addEventListener("click", () => dialog.close());
-    this.#find("[data-does=ask]").textContent = this.#model ? "Ask" : "Copy for my assistant";
-    this.#find("[data-does=copy]").hidden = !this.#model;
+    if (!this.#model) {
+      this.#find("[data-does=ask]").replaceChildren(...this.#find("[data-does=copy]").childNodes);
+      this.#find("[data-does=copy]").remove();
+    }
+
     this.#find("[data-goes]").textContent =
       `${this.#model ?? "Your assistant"} also gets the question, your answer, any run, and the correct answer.`;
     this.#find("input").value = defaultQuestion;

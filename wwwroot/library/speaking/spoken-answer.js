@@ -3,6 +3,7 @@
 // no static imports, because the service worker wouldn't save them.
 
 /** @typedef {import("./dictation.js").Dictation} Dictation */
+/** @typedef {import("../../shared/clock.js").LiveClock} LiveClock */
 
 /**
  * Where dictation sends the voice, or "nowhere" if it's only recorded.
@@ -32,9 +33,6 @@ const listening = {
 
 /** The latest answer's recording, in one part for each time that the microphone was on. It's never sent anywhere. */
 let recording = { answer: "", parts: /** @type {string[]} */ ([]) };
-
-/** @param {number} seconds */
-const formatTime = (seconds) => `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
 
 /**
  * Records until the signal aborts.
@@ -96,9 +94,7 @@ class SpokenAnswer extends HTMLElement {
     const { signal } = this.#lifetime;
     recording.parts.forEach((part) => URL.revokeObjectURL(part));
     recording = { answer: this.dataset.answer ?? "", parts: [] };
-    const shownAt = performance.now();
-    const timer = setInterval(() => this.#showTime(shownAt), 250);
-    signal.addEventListener("abort", () => clearInterval(timer));
+    this.addEventListener("clocktick", ({ target }) => this.#showTime(/** @type {LiveClock} */ (target)), { signal });
     this.addEventListener("click", (event) => this.#press(event), { signal });
     addEventListener("click", (event) => this.#finishFirst(event), { signal, capture: true });
     addEventListener("keydown", (event) => this.#handleKey(event), { signal });
@@ -132,19 +128,10 @@ class SpokenAnswer extends HTMLElement {
     }
   }
 
-  /**
-   * A mock's clock can be paused, and stands still in a hidden tab.
-   * @param {number} shownAt
-   */
-  #showTime(shownAt) {
-    const clock = /** @type {{ secondsOnStep?: number } | null} */ (document.querySelector("answer-clock"));
-    const spent = clock?.secondsOnStep ?? Math.floor((performance.now() - shownAt) / 1000);
-    const time = this.#find("time");
-    if (time.textContent !== formatTime(spent)) {
-      time.textContent = formatTime(spent);
-      this.#find("progress").setAttribute("value", String(spent));
-      this.toggleAttribute("data-over", spent > Number(this.dataset.limit));
-    }
+  /** @param {LiveClock} clock */
+  #showTime({ seconds }) {
+    this.#find("progress").setAttribute("value", String(seconds));
+    this.toggleAttribute("data-over", seconds > Number(this.dataset.limit));
   }
 
   /** @param {Event} event */
@@ -231,9 +218,11 @@ class SpokenAnswer extends HTMLElement {
 
   /** @param {string} status */
   #show(status) {
-    const label = this.#wasOn ? "Resume" : "Use my microphone";
+    const toggle = this.#find("[data-does=toggle]");
+    const { labelStart = "", labelPause = "", labelResume = "" } = toggle.dataset;
+    const label = this.#wasOn ? labelResume : labelStart;
     this.toggleAttribute("data-listening", this.#microphone !== null);
-    this.#find("[data-does=toggle]").textContent = this.#microphone ? "Pause microphone" : label;
+    toggle.textContent = this.#microphone ? labelPause : label;
     this.#find("[data-does=ask]").hidden = !this.#dictation || !this.#wasOn || this.#goes !== "nowhere";
     this.#find("[role=status]").textContent = status;
   }

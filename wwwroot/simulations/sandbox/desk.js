@@ -32,7 +32,11 @@ export class Desk {
   constructor(stage) {
     this.stage = stage;
     this.name = stage.querySelector(".sb-save input");
-    this.name.onkeydown = (event) => event.key === "Enter" && this.save();
+    this.name.onkeydown = (event) => {
+      if (event.key !== "Enter") return;
+      event.preventDefault(); // it would also press Cancel in the question that this may open
+      this.save();
+    };
   }
 
   get run() {
@@ -128,13 +132,29 @@ export class Desk {
     if (!name || others.length >= mostSaves) {
       this.say(name ? `You have ${mostSaves} saved runs. Delete one first.` : "Give this run a name first.");
       this.name.focus();
-    } else if (others.length < saves().length && !confirm(`Replace the saved run “${name}”?`)) {
-      this.say("Not saved. Choose another name.");
-      this.name.focus();
-    } else if (this.#store([...others, { name, plan: this.run.plan, at: Math.floor(this.run.now) }])) {
+    } else if (others.length < saves().length) {
+      this.#ask("replace-run", name, () => this.#saveAs(name));
+    } else {
+      this.#saveAs(name);
+    }
+  }
+
+  #saveAs(name) {
+    const others = saves().filter((one) => one.name !== name);
+    if (this.#store([...others, { name, plan: this.run.plan, at: Math.floor(this.run.now) }])) {
       this.name.value = "";
       this.say(`Saved “${name}” in this browser.`);
     }
+  }
+
+  #ask(id, name, act) {
+    const question = document.getElementById(id);
+    write(question.querySelector("[data-name]"), name);
+    question.querySelector("[data-confirms]").onclick = () => {
+      question.hidePopover(); // the focus goes back first, so that the list can keep it
+      act();
+    };
+    question.showPopover();
   }
 
   load(name) {
@@ -143,8 +163,9 @@ export class Desk {
   }
 
   forget(name) {
-    if (!confirm(`Delete the saved run “${name}”?`)) return;
-    if (this.#store(saves().filter((one) => one.name !== name))) this.say(`Deleted “${name}”.`);
+    this.#ask("delete-run", name, () => {
+      if (this.#store(saves().filter((one) => one.name !== name))) this.say(`Deleted “${name}”.`);
+    });
   }
 
   #store(runs) {

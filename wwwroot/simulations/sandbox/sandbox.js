@@ -83,7 +83,7 @@ class SandboxStage extends HTMLElement {
   play(plays) {
     [this.#plays, this.#last] = [plays, null];
     const button = this.#find("[data-do=play]");
-    button.setAttribute("aria-label", plays ? "Pause" : "Play");
+    button.setAttribute("aria-label", plays ? button.dataset.labelPause : button.dataset.labelPlay);
     button.querySelector("path").setAttribute("d", plays ? "M8 6v12M16 6v12" : "M8 6l10 6-10 6z");
     this.redraw();
   }

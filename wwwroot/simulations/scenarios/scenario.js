@@ -80,7 +80,7 @@ class ScenarioPage extends HTMLElement {
 
   async #steer(desk, taps, focuses) {
     const scene = this.#scene;
-    const { Touch } = await import(new URL(desk.dataset.touch, document.baseURI));
+    const { Touch } = await import("../stage/touch.js");
     if (scene === this.#stage?.scene) {
       this.#touch = new Touch(desk);
       this.#stage.draw();

@@ -114,7 +114,7 @@ export function attach(host) {
   const pauseButton = createButton("");
   const setPaused = (/** @type {boolean} */ isPaused) => {
     state.isPaused = isPaused;
-    pauseButton.textContent = isPaused ? "Resume" : "Pause";
+    pauseButton.textContent = tools.getAttribute(isPaused ? "data-label-resume" : "data-label-pause") ?? "";
   };
   setPaused(prefersReducedMotion());
   searchButton.addEventListener("click", () => searchButton.ariaBusy || search(host, searchButton));

@@ -152,7 +152,7 @@ class ScenarioStage extends HTMLElement {
   #playing(isPlaying) {
     this.#isPlaying = isPlaying;
     const button = this.querySelector(".play");
-    button?.setAttribute("aria-label", isPlaying ? "Pause" : "Play");
+    button?.setAttribute("aria-label", isPlaying ? button.dataset.labelPause : button.dataset.labelPlay);
     button?.toggleAttribute("data-playing", isPlaying);
   }
 

@@ -161,7 +161,8 @@ export class WidgetController {
 
     event.preventDefault();
     if ("moreSettings" in target.dataset) {
-      target.textContent = this.#root.toggleAttribute("data-more") ? "Main settings" : "More settings";
+      const { labelMain = "", labelMore = "" } = target.dataset;
+      target.textContent = this.#root.toggleAttribute("data-more") ? labelMain : labelMore;
       this.#sweep();
     } else if ("nextChallenge" in target.dataset) {
       const challenges = findAll(this.#root, ".widget-challenge");

@@ -12,6 +12,7 @@ const find = (root, selector) => /** @type {HTMLElement} */ (root.querySelector(
 class Player {
   #id = `player${playerCount++}`;
   #button = document.createElement("button");
+  #actions;
   #svg;
   #painter;
   /** @type {{ picture: { begin: number, steps?: unknown[] }, time: number }} */
@@ -31,7 +32,8 @@ class Player {
     this.#isStill = "still" in root.dataset;
     this.#button.type = "button";
     this.#button.addEventListener("click", () => (this.#animation ? this.showResult() : this.play()));
-    find(root, ".widget-actions").replaceChildren(this.#button);
+    this.#actions = find(root, ".widget-actions");
+    this.#actions.replaceChildren(this.#button);
     this.showResult();
   }
 
@@ -50,14 +52,14 @@ class Player {
       }
     };
     cancelAnimationFrame(this.#animation);
-    this.#showButton("Skip to the result");
+    this.#showButton("skip");
     advance();
   }
 
   showResult() {
     cancelAnimationFrame(this.#animation);
     this.#animation = 0;
-    this.#showButton("Replay");
+    this.#showButton("replay");
     this.redraw();
   }
 
@@ -71,8 +73,9 @@ class Player {
     this.#svg.setAttribute("aria-label", [name, ...listSayings(this.#svg)].join(". "));
   }
 
-  /** Beside an answer, the button is an icon, which the title selects and explains. @param {string} text */
-  #showButton(text) {
+  /** Beside an answer, the button is an icon, which the title selects and explains. @param {string} action */
+  #showButton(action) {
+    const text = this.#actions.getAttribute(`data-label-${action}`) ?? "";
     this.#button.textContent = text;
     this.#button.title = text;
   }
@@ -96,7 +99,7 @@ class Player {
  * @param {AbortSignal} signal Aborts when the element is removed, or the server renders it again.
  */
 export async function start(root, signal) {
-  const painter = await import(root.dataset.painterSrc ?? "");
+  const painter = await import(`../stage/${JSON.parse(root.dataset.frame ?? "").picture.kind}.js`);
   if (signal.aborted) {
     return;
   }

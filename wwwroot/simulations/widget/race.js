@@ -237,7 +237,7 @@ async function copyStep(button) {
   const code = find(button.closest("li") ?? button, "code");
   try {
     await navigator.clipboard.writeText(`${code.textContent}\n`);
-    button.textContent = "Copied";
+    button.textContent = button.closest("[data-label-copied]")?.getAttribute("data-label-copied") ?? "";
   } catch {
     getSelection()?.selectAllChildren(code);
   }

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Interview.Mocks.Sessions;
 using Interview.Questions;
 using Interview.Questions.Kinds.Code;
+using Interview.Web.Shared.Controls;
 
 namespace Interview.Web.Interviews.Coding;
 
@@ -60,7 +61,7 @@ public sealed record TimedExercise(MockSession Session, CodeQuestion Exercise)
     internal string FormatElapsedTime(MockEvent mockEvent)
     {
         var time = GetElapsedTime(mockEvent);
-        var text = $"{(int)time.TotalMinutes}:{time.Seconds:00}";
+        var text = TimeText.FormatClock(time);
         return time.TotalMinutes > Session.Minutes ? $"{text}, over time" : text;
     }
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Interview.Data.Preferences;
+using Interview.Playback.Formatting;
 
 namespace Interview.Web.Shared.Controls;
 
@@ -67,6 +68,19 @@ internal static class TimeText
         { TotalHours: < 1 } => $"{(int)duration.TotalMinutes} min {duration.Seconds} s",
         { TotalDays: < 1 } => $"{(int)duration.TotalHours} h {duration.Minutes} min",
         _ => $"{(int)duration.TotalDays} d {duration.Hours} h",
+    };
+
+    /// <summary>Formats minutes and seconds, such as <c>12:05</c>.</summary>
+    public static string FormatClock(TimeSpan time) =>
+        FormattableString.Invariant($"{(int)time.TotalMinutes}:{time.Seconds:00}");
+
+    /// <summary>Formats the time until an appointment, such as <c>in 2 hours, 5 min</c>.</summary>
+    public static string FormatUntil(TimeSpan time) => time switch
+    {
+        { TotalDays: >= 1 } => $"in {Numbers.Pluralize(time.Days, "day")}, {Numbers.Pluralize(time.Hours, "hour")}",
+        { TotalHours: >= 1 } => $"in {Numbers.Pluralize(time.Hours, "hour")}, {time.Minutes} min",
+        { TotalSeconds: >= 1 } => $"in {FormatClock(time)}",
+        _ => "now",
     };
 
     /// <summary>Formats an elapsed time as a relative time in the past.</summary>

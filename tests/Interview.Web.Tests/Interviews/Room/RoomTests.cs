@@ -18,7 +18,7 @@ public sealed class RoomTests(App app)
 
         Assert.Contains("rate limiter", page.QuerySelector("h1")!.TextContent, StringComparison.Ordinal);
         Assert.Equal("Clarify", page.QuerySelector("[aria-current=step] span")!.TextContent);
-        Assert.NotNull(page.QuerySelector("round-clock[running]"));
+        Assert.NotNull(page.QuerySelector("live-clock[running]"));
         Assert.Contains("Go ahead and ask me anything.", page.LastLine(), StringComparison.Ordinal);
     }
 
