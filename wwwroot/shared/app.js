@@ -64,6 +64,12 @@ function configureSignalR(builder) {
   };
 }
 
+// To load a page in full, the framework adds "?" to the current URL, and then goes to the URL without it. After a
+// fragment, that would only change the fragment, and the framework would try again forever. So the "?" goes before it.
+const replaceState = history.replaceState.bind(history);
+history.replaceState = (state, unused, url) =>
+  replaceState(state, unused, typeof url === "string" ? url.replace(/(#.*)\?$/, "?$1") : url);
+
 window.Blazor.start({ circuit: { reconnectionOptions, circuitHandlers, configureSignalR } });
 
 // The framework ends the circuit when the page goes, and Back may bring that very page out of the browser's cache.
