@@ -10,9 +10,20 @@ function openDesk(answer) {
     configurable: true,
     value: { getItem: (key) => stored.get(key), setItem: (key, value) => stored.set(key, value) },
   });
-  globalThis.confirm = (question) => {
-    questions.push(question);
-    return answer;
+  globalThis.document = {
+    getElementById(id) {
+      const parts = { "[data-name]": { textContent: "" }, "[data-confirms]": {} };
+      return {
+        querySelector: (selector) => parts[selector],
+        hidePopover() {},
+        showPopover() {
+          questions.push([id, parts["[data-name]"].textContent]);
+          if (answer) {
+            parts["[data-confirms]"].onclick();
+          }
+        },
+      };
+    },
   };
   const stage = { querySelector: () => ({ focus() {} }) };
   const desk = Object.assign(new Desk(stage), { show() {}, say() {} });
@@ -33,7 +44,7 @@ for (const [answer, seeds] of [[false, [1, 2]], [true, [2, 3]]]) {
 
     save("split brain", 3);
 
-    assert.deepEqual(questions, ["Replace the saved run “split brain”?"]);
+    assert.deepEqual(questions, [["replace-run", "split brain"]]);
     assert.deepEqual(listSeeds(), seeds);
   });
 }

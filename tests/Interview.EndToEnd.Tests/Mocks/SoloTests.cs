@@ -1,5 +1,6 @@
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Browser;
+using Microsoft.Playwright;
 
 namespace Interview.EndToEnd.Tests.Mocks;
 
@@ -164,7 +165,7 @@ public sealed class SoloTests(Chromium chromium, AppProcess app) : BrowserTest(c
         await CheckAndPress("Show answer", "Next");
         await Solo.Press("Show answer", "Next", "Show answer", "Next");
         _findings.AddRange(await Axe.Findings(Page, "the strong design"));
-        await Page.TabTo(Page.GetByText("See my report"));
+        await Page.TabTo(Page.GetByRole(AriaRole.Link, new() { Name = "See my report", Exact = true }));
         await Solo.PressEnter();
         await Expect(Page.Locator(".solo-report")).ToContainTextAsync("can't take the hottest key");
     }

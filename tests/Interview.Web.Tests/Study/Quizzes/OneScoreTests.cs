@@ -112,7 +112,7 @@ public sealed class OneScoreTests(App app)
         var date = plan.QuerySelector("[name=date]")!.GetAttribute("value")!;
         using var made = await _browser.Submit("/plans/interview", ".interview-form", ("date", date));
         Assert.Equal("Review 2 topics", Read(await _browser.Page("/"), ".desk h1"));
-        Assert.Equal("Go to today's plan", Read(await _browser.Page($"{url}/review/24"), "main .primary"));
+        Assert.Equal("Go to today's plan", Read(await _browser.Page($"{url}/review/24"), "main .primary > span"));
     }
 
     [Fact]
