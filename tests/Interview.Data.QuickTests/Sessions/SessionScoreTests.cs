@@ -2,7 +2,7 @@ using Interview.Data.Sessions;
 using Interview.Data.Tests.Databases;
 using AnswerBatch = Interview.Data.Learning.AnswerBatch;
 
-namespace Interview.Data.ScoreTests.Sessions;
+namespace Interview.Data.QuickTests.Sessions;
 
 public abstract class SessionScoreTests(Database database)
 {

@@ -2,7 +2,7 @@ using Interview.Data.Crash;
 using Interview.Data.Tests.Databases;
 using Interview.Practice.Learning;
 
-namespace Interview.Data.ScoreTests.Learning;
+namespace Interview.Data.QuickTests.Learning;
 
 public abstract class KnownSkillTests(Database database)
 {

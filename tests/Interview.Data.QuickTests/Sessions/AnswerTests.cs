@@ -3,7 +3,7 @@ using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Practice;
 
-namespace Interview.Data.ScoreTests.Sessions;
+namespace Interview.Data.QuickTests.Sessions;
 
 public abstract class AnswerTests(Database database)
 {

@@ -5,7 +5,7 @@ using Interview.Data.Tests.Databases;
 using Microsoft.Extensions.DependencyInjection;
 using Learner = Interview.Data.Tests.Databases.Learner;
 
-namespace Interview.Data.ScoreTests.Learning;
+namespace Interview.Data.QuickTests.Learning;
 
 public abstract class LearnerStateTests(Database database)
 {

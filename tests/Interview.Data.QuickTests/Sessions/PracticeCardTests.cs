@@ -5,7 +5,7 @@ using Interview.Data.Tests.Shortcuts;
 using Interview.Practice;
 using Microsoft.EntityFrameworkCore;
 
-namespace Interview.Data.ScoreTests.Sessions;
+namespace Interview.Data.QuickTests.Sessions;
 
 public abstract class PracticeCardTests(Database database)
 {

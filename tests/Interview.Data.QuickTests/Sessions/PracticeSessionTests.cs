@@ -5,7 +5,7 @@ using Interview.Data.Tests.Shortcuts;
 using Interview.Practice.Choosing;
 using Interview.Questions;
 
-namespace Interview.Data.ScoreTests.Sessions;
+namespace Interview.Data.QuickTests.Sessions;
 
 public abstract class PracticeSessionTests(Database database)
 {

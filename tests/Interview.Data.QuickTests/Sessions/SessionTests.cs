@@ -4,7 +4,7 @@ using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Shortcuts;
 using Microsoft.EntityFrameworkCore;
 
-namespace Interview.Data.ScoreTests.Sessions;
+namespace Interview.Data.QuickTests.Sessions;
 
 public abstract class SessionTests(Database database)
 {

@@ -8,7 +8,7 @@ using Interview.Mocks.Sessions;
 using Interview.Practice.Planning;
 using Microsoft.EntityFrameworkCore;
 
-namespace Interview.Data.ScoreTests.Learning;
+namespace Interview.Data.QuickTests.Learning;
 
 public abstract class LearnerRevisionTests(Database database)
 {

@@ -3,7 +3,7 @@ using Interview.Data.Tests.Databases;
 using Interview.Practice;
 using Interview.Practice.Learning;
 
-namespace Interview.Data.ScoreTests.Learning;
+namespace Interview.Data.QuickTests.Learning;
 
 public abstract class AnswerLogTests(Database database)
 {

@@ -11,7 +11,7 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Learner = Interview.Data.Tests.Databases.Learner;
 
-namespace Interview.Data.ScoreTests.Learning;
+namespace Interview.Data.QuickTests.Learning;
 
 /// <summary>Writers don't notify this projection, so it must detect changes as it would on another node.</summary>
 public abstract class AnswerProjectionTests(Database database)

@@ -1,7 +1,7 @@
 using Interview.Data.Crash;
 using Interview.Data.Tests.Databases;
 
-namespace Interview.Data.ScoreTests.Sessions;
+namespace Interview.Data.QuickTests.Sessions;
 
 public abstract class BestScoreTests(Database database)
 {

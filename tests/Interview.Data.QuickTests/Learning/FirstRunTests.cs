@@ -2,7 +2,7 @@ using Interview.Data.Sessions;
 using Interview.Data.Tests.Databases;
 using Interview.Questions;
 
-namespace Interview.Data.ScoreTests.Learning;
+namespace Interview.Data.QuickTests.Learning;
 
 public abstract class FirstRunTests(Database database)
 {

@@ -3,10 +3,11 @@ using Interview.Data.Hiring;
 using Interview.Data.Hiring.Members;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Formats;
+using Interview.Data.Tests.Hiring;
 using Interview.Data.Tests.Shortcuts;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Interview.Data.Tests.Hiring;
+namespace Interview.Data.QuickTests.Hiring;
 
 /// <summary>Checks authorization on every method that accesses a team's data.</summary>
 public abstract class LeakTests(Database database)
