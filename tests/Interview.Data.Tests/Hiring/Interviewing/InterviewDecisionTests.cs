@@ -371,7 +371,7 @@ public abstract class InterviewDecisionTests(Database database)
         Assert.IsType<Refusal.NotFound>(
             (await Messages.Dismiss(Team.Owner, Team.Id, [interview.Id], Decision.Decline, Later)).Refusal);
         Assert.Equal(0, await Messages.CountUntold(Team.Owner, Team.Id, Later));
-        Assert.Equal(0, (await SendRejection(interview)).Succeeded());
+        Assert.IsType<Refusal.NotFound>((await SendRejection(interview)).Refusal);
         Assert.Equal(refusal, (await Decide(Team.Owner, interview, Decision.Advance)).Refusal);
         Assert.Equal(refusal, (await _test.Service<CandidateDecisions>()
             .DecideStages(Team.Owner, Team.Id, [], [interview.Id], Decision.Advance, "Why", Later)).Refusal);
