@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Globalization;
-using Interview.Data.Sessions;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Shortcuts;
 using Microsoft.EntityFrameworkCore;

@@ -101,6 +101,7 @@ public abstract class Format10UpgradeTests
     /// <summary>Copies a data format's database, without upgrading it.</summary>
     private protected abstract Task<Database> Copy(DataFormat format);
 
+    /// <summary>Upgrades a copy of a released database.</summary>
     /// <param name="addRows">Adds what the released database lacks, before the upgrade steps run.</param>
     private async Task<Database> Open(string format, Func<InterviewDb, Task>? addRows = null)
     {

@@ -1,4 +1,3 @@
-using Interview.Data.Mocks;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Mocks.Sessions;

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Interview.Data.Mocks;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Mocks.Sessions;

@@ -113,7 +113,7 @@ public sealed class HeaderTests(App app)
             [.. Policy, .. styles.Split(';')],
             policy.Split(';', StringSplitOptions.TrimEntries).Order(StringComparer.Ordinal));
         Assert.Equal("nosniff", Assert.Single(answer.Headers.GetValues("X-Content-Type-Options")));
-        Assert.Equal("same-origin", Assert.Single(answer.Headers.GetValues("Referrer-Policy")));
+        Assert.Equal("strict-origin", Assert.Single(answer.Headers.GetValues("Referrer-Policy")));
         Assert.False(answer.Headers.Contains("Server"), "The answer names its server.");
         Assert.False(answer.Headers.Contains("X-Powered-By"), "The answer names its framework.");
     }

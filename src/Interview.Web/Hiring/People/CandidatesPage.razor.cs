@@ -1,6 +1,5 @@
 using Interview.Data.Hiring.Assessing;
 using Interview.Data.Hiring.Interviewing;
-using Interview.Data.Hiring.People.Table;
 using Interview.Web.Hiring.People.Table;
 using Microsoft.AspNetCore.Components;
 

@@ -52,8 +52,9 @@ internal sealed class SecurityHeadersMiddleware(RequestDelegate next)
             };
             headers.XContentTypeOptions = "nosniff";
 
-            // With "no-referrer", browsers would also hide a form's origin, their only proof over plain HTTP.
-            headers["Referrer-Policy"] = "same-origin";
+            // A page's URL can have a key, so no request may name it. But "no-referrer" would also hide a form's
+            // origin, which is the only thing that a browser says about it over plain HTTP.
+            headers["Referrer-Policy"] = "strict-origin";
             headers["Permissions-Policy"] = "camera=(), geolocation=(), microphone=(self)";
             SetEnhancedNavigation(headers, hasOwnPolicy: usesMudBlazor || frameRole is not null);
             SetCaching(context);

@@ -259,7 +259,7 @@ public sealed partial class QuestionPane(TeamQuestionStore questionStore, IDialo
         _isCopying = true;
         var (copy, problem) = await Writer.Add(
             User, Team.Id, new QuestionDraft(TeamQuestionText.WithoutId(Shown.Source)));
-        Result<Done> result = copy is null ? new Refusal.NotFound() : await Session.SaveAs(copy);
+        var result = copy is null ? new Refusal.NotFound() : await Session.SaveAs(copy);
         if (result is Done)
         {
             _copyId = copy!.Id;

@@ -78,7 +78,7 @@ internal static class MatchEndpoints
             return TypedResults.NotFound();
         }
 
-        Result<Done> changed = what switch
+        var changed = what switch
         {
             "time" when PartnerSearchEndpoints.ParseUnixTime(value) is { } start =>
                 await matches.Reschedule(user, id, start),
