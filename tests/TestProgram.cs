@@ -24,12 +24,17 @@ internal static class TestProgram
             return ConsoleRunner.Run(args);
         }
 
-        var isDotnetTest = args.Contains("dotnettestcli", StringComparer.Ordinal);
-        if (isDotnetTest && !args.Any(arg => arg.StartsWith("--filter", StringComparison.Ordinal)))
+        if (args.Contains("dotnettestcli", StringComparer.Ordinal))
         {
-            args = [.. args, "--filter", DefaultFilter, "--ignore-exit-code", NoTestsExitCode];
+            // Results travel through a pipe. The console has only what the apps and FsCheck print when all is well.
+            Console.SetOut(TextWriter.Null);
+            args = AddDefault(args, "--filter", DefaultFilter, "--ignore-exit-code", NoTestsExitCode);
+            args = AddDefault(args, "--results-directory", Path.Combine(AppContext.BaseDirectory, "TestResults"));
         }
 
         return TestPlatformTestFramework.RunAsync(args, TestExtensions.AddSelfRegisteredExtensions);
     }
+
+    private static string[] AddDefault(string[] args, string option, params string[] rest) =>
+        args.Any(arg => arg.StartsWith(option, StringComparison.Ordinal)) ? args : [.. args, option, .. rest];
 }

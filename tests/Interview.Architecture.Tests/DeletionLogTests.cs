@@ -12,10 +12,10 @@ public sealed class DeletionLogTests
         "GradeStore.cs", "InvitationStore.cs", "LearnerMerge.cs", "MatchSessions.cs", "MemberMerge.cs",
         "PlanMerge.cs", "QuizSessions.cs", "SessionCode.cs",
         "TypedAnswers.cs", "CandidateIdentity.cs", "LiveInterviewControls.cs",
-        "Scorecards.cs",
 
         // These convert the rows of earlier releases.
         "Format8Test.cs", "Step01NumericAnswers.cs", "Step02ShortMockDrafts.cs", "Step12CandidateRooms.cs",
+        "Step15EmptyScorecards.cs",
 
         // These undo an import, which is an edit like any other that a restore takes back.
         "TeamQuestionImports.cs", "SetImports.cs",

@@ -309,6 +309,7 @@ function usesItself(element, key) {
 }
 
 // Gives the page the look that the form with the settings has, and sends the touched fields in the background.
+const unsavedSettings = new Set(); // a request also has the fields of any that it may overtake
 window.sendSettings = async (id, touched) => {
   const form = document.getElementById(id);
   const fields = new FormData(form);
@@ -321,8 +322,11 @@ window.sendSettings = async (id, touched) => {
   }
 
   document.documentElement.dataset.singleKeys = fields.get("keys");
-  const body = new URLSearchParams([...fields].filter(([name]) => name.startsWith("_") || touched.includes(name)));
-  const answer = await fetch(form.action, { method: "POST", body, keepalive: true, redirect: "manual" });
+  unsavedSettings.add(touched);
+  const names = [...unsavedSettings].flat();
+  const body = new URLSearchParams([...fields].filter(([name]) => name.startsWith("_") || names.includes(name)));
+  const answer = await fetch(form.action, { method: "POST", body, keepalive: true, redirect: "manual" })
+    .finally(() => unsavedSettings.delete(touched));
   return answer.type === "opaqueredirect"; // a page that comes at once says what is wrong
 };
 

@@ -169,10 +169,16 @@ function ignoreRepeatedPress(event) {
  */
 async function sendUntilAnswered(send, url, request) {
   // Typing changes what the form would send, so the next press takes this one's place.
+  const form = window.event?.target;
   const typing = new AbortController();
-  const onInput = () => typing.abort();
-  window.addEventListener("input", onInput, { once: true });
-  const key = [...crypto.getRandomValues(new Uint8Array(16))].map((byte) => byte.toString(16).padStart(2, "0")).join("");
+  const onInput = (/** @type {Event} */ { target }) => {
+    if (/** @type {HTMLInputElement} */ (target).form === form) {
+      typing.abort();
+    }
+  };
+  window.addEventListener("input", onInput);
+  const bytes = crypto.getRandomValues(new Uint8Array(16)); // randomUUID needs HTTPS
+  const key = [...bytes].map((byte) => byte.toString(16).padStart(2, "0")).join("");
   const headers = { ...request.headers, "Idempotency-Key": key };
 
   /** @type {Wait | undefined} */

@@ -6,6 +6,7 @@ namespace Interview.Data.Upgrades;
 /// <summary>Deletes the empty scorecards that format 5 stored for members who opted out of scoring.</summary>
 /// <remarks>
 /// <see cref="Step03InterviewPanels"/> has left those members off the panel, and no page or download shows such a row.
+/// An interview that never started, and had only such a row, no longer counts as having shown its questions.
 /// </remarks>
 internal sealed class Step15EmptyScorecards : IUpgradeStep
 {

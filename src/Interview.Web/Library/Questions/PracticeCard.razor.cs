@@ -221,7 +221,7 @@ public sealed partial class PracticeCard(PracticeCards cards, VisitorAccounts vi
     {
         var answer = new CardAnswer(submitted, _item.Hints, submitted is null ? null : Confidence);
         _learner = await Context.EnsureVisitor(visitors);
-        if (Context.Request.FindPressId() is { } press)
+        if (Context.Request.FindPressId(_learner.Value) is { } press)
         {
             // The browser may send this press again, as it does an answer that was given offline.
             var attempt = new OfflineAttempt(press, Previous: null, TimeSpan.Zero);

@@ -1,11 +1,17 @@
+using System.Security.Cryptography;
+using System.Text;
+
 namespace Interview.Web.Shared.Forms;
 
 internal static class PressExtensions
 {
     /// <summary>
-    /// Returns the ID that the browser gave this press of a form's button, or null if no script sent it. A press that's
-    /// sent again has the same ID: see waiting.js.
+    /// Returns an ID for this press of a form's button, or null if no script sent it. A press that's sent again has the
+    /// same ID: see waiting.js.
     /// </summary>
-    public static Guid? FindPressId(this HttpRequest request) =>
-        Guid.TryParse(request.Headers["Idempotency-Key"], out var id) ? id : null;
+    /// <param name="user">Who pressed it. A new visitor becomes another one if their first response is lost.</param>
+    public static Guid? FindPressId(this HttpRequest request, Guid user) =>
+        request.Headers["Idempotency-Key"] is [var key]
+            ? new Guid(SHA256.HashData(Encoding.UTF8.GetBytes($"{user} {key}")).AsSpan(0, 16))
+            : null;
 }

@@ -116,6 +116,24 @@ public sealed class SetWorkspaceTests(SmallApp app)
     }
 
     [Fact]
+    public async Task Undo_puts_a_row_back_after_its_neighbor_although_another_row_has_moved()
+    {
+        await using var set = await Workspace.Open(app, Overlap, Own, "replication/claim");
+        var before = (await set.LoadSet()).Sections[0].Parts;
+        await set.Press("Which lock");
+        await set.Press("More for this question");
+        await set.Press("Remove from the set");
+        await set.Press("More for this question");
+        await set.Press("Move up");
+
+        await set.Undo("Which lock");
+
+        await set.Expect(".set-total", "3 questions");
+        await set.Expect(".save-status", "Saved");
+        Assert.Equal([before[2], before[0], before[1]], (await set.LoadSet()).Sections[0].Parts);
+    }
+
+    [Fact]
     public async Task Two_curators_keep_each_others_changes_and_are_asked_where_they_change_the_same()
     {
         await using var one = await Workspace.Open(app, Overlap, Own);

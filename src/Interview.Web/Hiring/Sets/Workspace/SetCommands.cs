@@ -15,6 +15,7 @@ internal sealed class SetCommands(
 {
     private readonly AddDraft _adding = new();
     private readonly Dictionary<int, RemovedPlaces> _removedBySection = [];
+    private readonly HashSet<SetPart> _removedParts = [];
     private bool _isCopying;
 
     public Task Add(AddDialogTab tab, string action = "Add to")
@@ -139,15 +140,19 @@ internal sealed class SetCommands(
         _removedBySection.TryAdd(row.Section, new RemovedPlaces());
         var places = _removedBySection[row.Section];
         var place = places.Add(row.Index);
+        var others = state.Set.Sections[row.Section].Parts;
+        _removedParts.Add(row.Part);
         var message = $"Removed {SnackbarExtensions.Quote(row.Title)}.";
         return ChangeWithUndo(state.Set.Replace(row), message, arrangeUndone: MoveBack);
 
-        // The merge can't tell which of two removed neighbors came first.
+        // The merge follows rows that were moved or added, but can't tell which of two removed neighbors came first.
         SetDefinition MoveBack(SetDefinition set)
         {
             var target = places.Restore(place);
-            var index = set.Sections.ElementAtOrDefault(row.Section)?.Parts.IndexOf(row.Part) ?? -1;
-            return index < 0 ? set : set.Move(row with { Index = index }, row.Section, target);
+            var parts = set.Sections.ElementAtOrDefault(row.Section)?.Parts ?? [];
+            var isRearranged = !parts.Except(_removedParts).SequenceEqual(others.Except(_removedParts));
+            var index = parts.IndexOf(row.Part);
+            return index < 0 || isRearranged ? set : set.Move(row with { Index = index }, row.Section, target);
         }
     }
 
