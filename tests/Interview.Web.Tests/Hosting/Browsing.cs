@@ -112,8 +112,10 @@ internal static class Browsing
     public static async Task<HttpResponseMessage> Post(
         this HttpClient browser, string address, params (string Name, string Value)[] fields)
     {
+        // Every real form has at least its owner, and an endpoint refuses a request without a body.
         using var content = new FormUrlEncodedContent(
-            fields.Select(field => KeyValuePair.Create(field.Name, field.Value)));
+            fields.DefaultIfEmpty((Name: "_owner", Value: ""))
+                .Select(field => KeyValuePair.Create(field.Name, field.Value)));
         return await browser.PostAsync(new Uri(address, UriKind.Relative), content, Cancel);
     }
 }

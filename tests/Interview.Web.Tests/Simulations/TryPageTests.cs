@@ -180,9 +180,10 @@ public sealed class TryPageTests(App app)
         Assert.Equal(result, Heading(await _browser.Page(address)));
 
     [Fact]
-    public async Task A_form_without_its_token_is_refused()
+    public async Task A_form_of_another_site_is_refused()
     {
-        using var answer = await _browser.Post("/try/history", ("_handler", "try"), ("text", "A 0..1 read x -> 1"));
+        using var answer = await _browser.PostFromAnotherSite(
+            "/try/history", ("_handler", "try"), ("text", "A 0..1 read x -> 1"));
 
         Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
     }

@@ -60,7 +60,7 @@ public sealed class AccessTests(App app)
     {
         var room = await _owner.StartMock();
 
-        using var refused = await _owner.Post(room + part, ("act", "end"), ("text", "Not mine"));
+        using var refused = await _owner.PostFromAnotherSite(room + part, ("act", "end"), ("text", "Not mine"));
 
         Assert.Equal(HttpStatusCode.BadRequest, refused.StatusCode);
     }
@@ -70,7 +70,7 @@ public sealed class AccessTests(App app)
     {
         var link = await _owner.Invitation(await _owner.StartMock(("partner", "candidate")));
 
-        using var refused = await _other.Post($"{link}/join", ("join", "on"));
+        using var refused = await _other.PostFromAnotherSite($"{link}/join", ("join", "on"));
 
         Assert.Equal(HttpStatusCode.BadRequest, refused.StatusCode);
     }

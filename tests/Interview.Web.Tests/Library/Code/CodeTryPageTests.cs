@@ -66,8 +66,8 @@ public sealed class CodeTryPageTests(App app)
     {
         Assert.NotNull((await _browser.Page("/try")).QuerySelector($"a[href='{Address}']"));
         Assert.NotNull((await _browser.Page("/practice")).QuerySelector("main a[href='/code']"));
-        Assert.NotNull((await _browser.Page(Address)).QuerySelector("[src*=code-editor]"));
-        Assert.Null((await _browser.Page("/code")).QuerySelector("[src*=code-editor]"));
+        Assert.NotNull((await _browser.Page(Address)).QuerySelector("[data-loads*=code-editor]"));
+        Assert.Null((await _browser.Page("/code")).QuerySelector("[data-loads*=code-editor]"));
     }
 
     private async Task<IHtmlDocument> Upload(byte[] bytes)
