@@ -12,6 +12,29 @@ public sealed class EveryFormTests(AppWithForms app) : IClassFixture<AppWithForm
     private static readonly string[] RepeatingForms =
     [
         "/account/email email",
+        "/interview-day/warm-up",
+        "/mock/code/start",
+        "/mock/sessions/{}/act hint",
+        "/mock/sessions/{}/act say",
+        "/mock/sessions/{}/review",
+        "/mock/start",
+        "/operating announcement",
+        "/operating/users/{}/act",
+        "/partners/now/app",
+        "/practice/list",
+        "/practice/start",
+        "/teams create",
+        "/teams/{} new-set",
+        "/teams/{}/assessments/{} share",
+        "/teams/{}/assessments/{}/candidates/{}/report rename",
+        "/teams/{}/assessments/{}/marks",
+        "/teams/{}/assessments/{}/terms invite",
+        "/teams/{}/integrations add",
+        "/teams/{}/interviews/{}/link",
+        "/teams/{}/members invite",
+        "/teams/{}/members/{}/role",
+        "/teams/{}/settings approval",
+        "/teams/{}/settings rename",
     ];
 
     private readonly List<string> _findings = [];
@@ -80,6 +103,7 @@ public sealed class EveryFormTests(AppWithForms app) : IClassFixture<AppWithForm
             var isKnown = RepeatingForms.Contains(form.Name, StringComparer.Ordinal);
             Check(form, $"got {first} and {second}", (int)first < 500 && (int)second < 500);
             Check(form, $"stored more: {string.Join(' ', grown)}", isKnown || grown.Count == 0);
+            Check(form, "is enhanced, so the browser may send it twice", !isKnown || !form.IsEnhanced);
             Check(form, "no longer repeats, so remove it from the list", !isKnown || grown.Count > 0);
         }
 

@@ -12,6 +12,9 @@ internal sealed partial record FoundForm(
 {
     private const string TextFields = "textarea, input:is(:not([type]), [type=text], [type=email], [type=url])";
 
+    /// <summary>Whether the browser sends it again while the server is restarting.</summary>
+    public bool IsEnhanced { get; private init; }
+
     /// <summary>Lists one for each submit button of each form that posts.</summary>
     public static IEnumerable<FoundForm> List(IHtmlDocument page, string address) =>
         from form in page.QuerySelectorAll<IHtmlFormElement>("form[method=post]")
@@ -49,7 +52,10 @@ internal sealed partial record FoundForm(
         var pressed = button?.GetAttribute("name") is "act" or "change" ? button.Value : null;
         string?[] parts = [IdRegex().Replace(action.Split('?')[0], "{}"), handler, pressed];
         var texts = named.Where(field => field.Matches(TextFields)).Select(field => field.GetAttribute("name")!);
-        return new FoundForm(string.Join(' ', parts.OfType<string>()), action, values, [.. texts]);
+        return new FoundForm(string.Join(' ', parts.OfType<string>()), action, values, [.. texts])
+        {
+            IsEnhanced = form.HasAttribute("data-enhance"),
+        };
     }
 
     /// <summary>Returns what a browser would send for a field, with a sample in an empty text field.</summary>

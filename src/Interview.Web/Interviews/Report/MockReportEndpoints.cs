@@ -55,12 +55,16 @@ internal static class MockReportEndpoints
         }
 
         var givenGrade = new PointGraded(session.Role, point, MockGrades.ParseGrade(grade));
-        return await sessions.Add(user, id, _ => [givenGrade]) switch
+        return await sessions.Add(user, id, stored => IsRepeat(stored, givenGrade) ? [] : [givenGrade]) switch
         {
             Refusal refusal => refusal.ToConflict(),
             Done => TypedResults.LocalRedirect($"{GetUrl(id)}#{StageIds.GetSlug(mock.Stages[point.Stage])}"),
         };
     }
+
+    /// <summary>The browser sends a grade again if it got no response.</summary>
+    private static bool IsRepeat(MockSession session, PointGraded grade) => session.Events is [.., PointGraded last]
+        && (last.By, last.Place, last.IsMet, last.Evidence) == (grade.By, grade.Place, grade.IsMet, grade.Evidence);
 
     private static async Task<IResult> Share(
         Guid id, [FromForm] string? shared, MockSessions sessions, MockShareLinks links, HttpContext context)
