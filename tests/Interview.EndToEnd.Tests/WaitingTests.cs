@@ -67,7 +67,7 @@ public sealed class WaitingTests(Chromium chromium, AppProcess app) : BrowserTes
 
         line.Cut();
         await card.Primary.ClickAsync();
-        await Expect(Page.NoticeLines()).ToContainTextAsync("Interview isn't running");
+        await Expect(Page.GetByText("Interview isn't running")).ToBeVisibleAsync();
         line.Restore();
 
         await Expect(card.Verdict).ToBeVisibleAsync();

@@ -20,6 +20,8 @@ const retryMs = 1500;
 /** What a proxy answers while the app is restarting, and what the app answers without its database. */
 const unavailableStatuses = [502, 503, 504];
 
+const formEdited = new Error("The form was edited before it reached a server.");
+
 /** The server pings every 15 seconds, and SignalR gives up on the connection after 30. */
 const maxQuietMs = 20000;
 
@@ -170,11 +172,9 @@ function ignoreRepeatedPress(event) {
 async function sendUntilAnswered(send, url, request) {
   // Typing changes what the form would send, so the next press takes this one's place.
   const form = window.event?.target;
-  const typing = new AbortController();
+  let isEdited = false;
   const onInput = (/** @type {Event} */ { target }) => {
-    if (/** @type {HTMLInputElement} */ (target).form === form) {
-      typing.abort();
-    }
+    isEdited ||= /** @type {HTMLInputElement} */ (target).form === form;
   };
   window.addEventListener("input", onInput);
   const bytes = crypto.getRandomValues(new Uint8Array(16)); // randomUUID needs HTTPS
@@ -193,8 +193,9 @@ async function sendUntilAnswered(send, url, request) {
 
       wait ??= addWait("saving");
       await new Promise((resolve) => setTimeout(resolve, retryMs));
-      if (typing.signal.aborted) {
-        throw new TypeError("Failed to fetch, and the form has changed since it was sent.");
+      request.signal?.throwIfAborted();
+      if (isEdited) {
+        throw formEdited;
       }
     }
   } finally {
@@ -260,10 +261,13 @@ function trackForms() {
     render(); // The new page has reset the notice's attributes.
   });
 
-  // Blazor has no event for a failed request. A search isn't sent again, nor is a form that has changed.
-  window.addEventListener("unhandledrejection", ({ reason }) => {
-    const isRequestError = /fetch|network|load failed|enhanced navigation/i.test(reason?.message);
-    if (current && waits.has(current) && isRequestError) {
+  // Blazor has no event for a failed request. A search isn't sent again, nor is a form that has been edited.
+  window.addEventListener("unhandledrejection", (event) => {
+    const isRequestError = /fetch|network|load failed|enhanced navigation/i.test(event.reason?.message);
+    if (event.reason === formEdited) {
+      event.preventDefault();
+      endWait(current);
+    } else if (current && waits.has(current) && isRequestError) {
       endWait(current);
       current = addWait("failed");
     }
