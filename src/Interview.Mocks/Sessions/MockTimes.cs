@@ -31,7 +31,10 @@ public sealed record MockTimes(ImmutableSortedDictionary<int, TimeSpan> Stages, 
                 StageStarted when runningSince is null => null,
                 _ => mockEvent.At,
             };
-            stage = mockEvent is StageStarted started ? started.Stage : stage;
+            if (mockEvent is StageStarted started)
+            {
+                stage = started.Stage;
+            }
         }
 
         AddElapsedTime(now);
