@@ -20,6 +20,7 @@ internal sealed class MessageSettlement(InterviewDb db, MessageSnapshot old, Has
         await new PastEvents(db, old, now).Publish();
         await emails.SettleDigests();
         var eventCount = await new RestoredDeliveries(db, old, backupDeliveries).Settle();
+        await RestoredInvitations.Correct(db, old, now);
         if (emailCount + eventCount == 0)
         {
             return null;

@@ -1,5 +1,6 @@
 using Interview.Data.Emails;
 using Interview.Data.Hiring.Assessing;
+using Interview.Data.Hiring.Messages;
 using Interview.Data.Hiring.PassingScores;
 using Interview.Data.Hiring.Reports;
 using Interview.Data.Hiring.Webhooks;
@@ -30,6 +31,8 @@ internal sealed class MessageSnapshot
 
     public Dictionary<Guid, Candidate> Candidates { get; private init; } = [];
 
+    public Dictionary<Guid, ToldInvitation> Invitations { get; private init; } = [];
+
     /// <summary>The messages about decisions, by candidate for a test, or by interview.</summary>
     public Dictionary<Guid, ToldDecision.Stage> Decisions { get; private init; } = [];
 
@@ -59,6 +62,7 @@ internal sealed class MessageSnapshot
             Deliveries = await old.Deliveries
                 .ToDictionaryAsync(row => row.Id, row => new Delivery(row, WebhookEvents.ParseData(row.Body))),
             Candidates = await QueryCandidates(old).ToDictionaryAsync(candidate => candidate.Id),
+            Invitations = await RestoredInvitations.Read(old),
             Decisions = decisions,
             NotifiedGroups = await old.HasDataFormat(NotifiedGroupDataFormat) ? await ReadNotifiedGroups(old) : [],
             Assessments = await old.Assessments

@@ -103,6 +103,17 @@ internal static class InvitationChanges
         await db.SaveChangesAsync();
     }
 
+    /// <summary>Loads every invitation of the site that can still be started, by candidate.</summary>
+    public static async Task<Dictionary<Guid, ToldInvitation>> LoadTold(InterviewDb db)
+    {
+        var queued = (await QueryQueued(db).Select(row => new { row.CandidateId, row.Details }).ToListAsync())
+            .ToLookup(row => row.CandidateId, row => ((PendingChange)PendingEmail.Deserialize(row.Details!)).Before);
+        return (await LoadWaiting(db, db.Candidates)).ToDictionary(
+            person => person.Row.Id,
+            person => new ToldInvitation(
+                person.Row, person.To.Facts, Known: queued[person.Row.Id].FirstOrDefault(person.To.Facts)));
+    }
+
     private static IQueryable<EmailRow> QueryQueued(InterviewDb db) =>
         db.Emails.Where(row => row.Later == FollowUpEmailKind.Change);
 
