@@ -32,6 +32,7 @@ using Interview.Data.Outages;
 using Interview.Data.Partners;
 using Interview.Data.Plans;
 using Interview.Data.Preferences;
+using Interview.Data.Presses;
 using Interview.Data.Problems;
 using Interview.Data.Questions;
 using Interview.Data.Reading;
@@ -134,6 +135,7 @@ public static class DataServices
         .AddSingleton<SavedSettings>()
         .AddSingleton<ChosenModels>()
         .AddSingleton<FormDrafts>()
+        .AddSingleton<PressLog>()
         .AddSingleton<SavedItemStore>()
         .AddSingleton<OwnQuestions>()
         .AddSingleton<OwnPictures>()

@@ -29,7 +29,7 @@ public sealed class DeletionLogTests
 
         // These delete rows that expire, or that were queued and are done.
         "EmailQueue.cs", "IdempotentInvitations.cs", "MatchUpkeep.cs", "NotificationDigests.cs", "SignIns.cs",
-        "SiteStates.cs", "WebhookEvents.cs", "WriteCheck.cs",
+        "PressLog.cs", "SiteStates.cs", "WebhookEvents.cs", "WriteCheck.cs",
 
         // This cancels queued emails, and a restore drops any that the old database no longer has.
         "CorrectedAddresses.cs",

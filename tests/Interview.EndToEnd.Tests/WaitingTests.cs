@@ -101,7 +101,7 @@ public sealed class WaitingTests(Chromium chromium, AppProcess app) : BrowserTes
         const string Question = "consensus/old-term-entry";
         await Solo.Start(); // A new visitor has no cookie until a response arrives.
         var card = await OpenQuestion(App.Address, $"/questions/{Question}");
-        await Page.WaitForFunctionAsync("() => customElements.get('pending-save')");
+        await Page.WaitForFunctionAsync("() => window.resendsForms");
         await LoseResponses(2);
 
         await card.Primary.ClickAsync();
@@ -117,7 +117,7 @@ public sealed class WaitingTests(Chromium chromium, AppProcess app) : BrowserTes
     public async Task A_step_of_a_mock_whose_response_is_lost_goes_on_without_a_complaint()
     {
         await Solo.Start();
-        await Page.WaitForFunctionAsync("() => customElements.get('pending-save')");
+        await Page.WaitForFunctionAsync("() => window.resendsForms");
         await LoseResponses(1);
 
         await Solo.Button("I'm done asking").ClickAsync();

@@ -443,6 +443,11 @@ function loadWaiting(use) {
   if (!isDeferred && document.querySelector(`saved-draft, form[data-enhance]${use ? ", [method=post]" : ""}`)) {
     loadScript("shared/waiting.js").catch(() => {});
   }
+
+  const hasPicture = /^\/(questions|guides|scenarios)\//.test(location.pathname);
+  if ((use || !hasPicture) && document.querySelector("form[method=post]:is([data-enhance], [data-full-load])")) {
+    loadScript("shared/forms.js").catch(() => {});
+  }
 }
 
 function loadTextLimits() {
@@ -453,7 +458,7 @@ function loadTextLimits() {
 
 loadFormScripts();
 document.addEventListener("focusin", loadTextLimits);
-["pointerdown", "keydown", "input"].forEach((use) => document.addEventListener(use, loadWaiting, true));
+["pointerover", "pointerdown", "keydown", "input"].forEach((use) => document.addEventListener(use, loadWaiting, true));
 ["pointerdown", "keydown", "click"].forEach((use) => document.addEventListener(use, importDrafts, true));
 window.Blazor.addEventListener("enhancedload", loadFormScripts);
 

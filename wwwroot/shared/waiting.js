@@ -7,20 +7,12 @@
 // - it contains a <pending-save>, or
 // - a script that sends its own request has set aria-busy on a button.
 //
-// An enhanced form that reaches no server stays on the screen, and is sent again until it does.
-//
 // This file has no imports, because the service worker wouldn't save them.
 
 const busyAfterMs = 250;
 const messageAfterMs = 2500;
 const healthCheckIntervalMs = 2000;
 const silentAfterMs = 5000;
-const retryMs = 1500;
-
-/** What a proxy answers while the app is restarting, and what the app answers without its database. */
-const unavailableStatuses = [502, 503, 504];
-
-const formEdited = new Error("The form was edited before it reached a server.");
 
 /** The server pings every 15 seconds, and SignalR gives up on the connection after 30. */
 const maxQuietMs = 20000;
@@ -163,56 +155,6 @@ function ignoreRepeatedPress(event) {
   }
 }
 
-/**
- * Sends a form until a server answers. Every try has the same key, by which the server can recognize a repeat.
- * @param {typeof fetch} send
- * @param {RequestInfo | URL} url
- * @param {RequestInit} request
- */
-async function sendUntilAnswered(send, url, request) {
-  // Typing changes what the form would send, so the next press takes this one's place.
-  const form = window.event?.target;
-  let isEdited = false;
-  const onInput = (/** @type {Event} */ { target }) => {
-    isEdited ||= /** @type {HTMLInputElement} */ (target).form === form;
-  };
-  window.addEventListener("input", onInput);
-  const bytes = crypto.getRandomValues(new Uint8Array(16)); // randomUUID needs HTTPS
-  const key = [...bytes].map((byte) => byte.toString(16).padStart(2, "0")).join("");
-  const headers = { ...request.headers, "Idempotency-Key": key };
-
-  /** @type {Wait | undefined} */
-  let wait;
-  try {
-    for (;;) {
-      const response = await send(url, { ...request, headers, mode: "same-origin" }).catch(() => null);
-      request.signal?.throwIfAborted();
-      if (response && !unavailableStatuses.includes(response.status)) {
-        return response;
-      }
-
-      wait ??= addWait("saving");
-      await new Promise((resolve) => setTimeout(resolve, retryMs));
-      request.signal?.throwIfAborted();
-      if (isEdited) {
-        throw formEdited;
-      }
-    }
-  } finally {
-    window.removeEventListener("input", onInput);
-    endWait(wait);
-  }
-}
-
-/** Blazor would show any response as the page, even a proxy's error, and has no hook for its requests. */
-function resendEnhancedForms() {
-  const send = window.fetch.bind(window);
-  window.fetch = (url, request) => {
-    const isEnhancedPost = request?.method === "post" && new Headers(request.headers).get("accept")?.includes("blazor");
-    return request && isEnhancedPost ? sendUntilAnswered(send, url, request) : send(url, request);
-  };
-}
-
 function trackForms() {
   /** @type {Wait | undefined} */
   let current;
@@ -261,10 +203,10 @@ function trackForms() {
     render(); // The new page has reset the notice's attributes.
   });
 
-  // Blazor has no event for a failed request. A search isn't sent again, nor is a form that has been edited.
+  // Blazor has no event for a failed request. forms.js doesn't resend a search, or a form that has been edited.
   window.addEventListener("unhandledrejection", (event) => {
     const isRequestError = /fetch|network|load failed|enhanced navigation/i.test(event.reason?.message);
-    if (event.reason === formEdited) {
+    if (event.reason?.name === "FormEdited") {
       event.preventDefault();
       endWait(current);
     } else if (current && waits.has(current) && isRequestError) {
@@ -434,6 +376,5 @@ class PendingSave extends HTMLElement {
 customElements.define("pending-save", PendingSave);
 new ResizeObserver(placeNotice).observe(notice, { box: "border-box" });
 window.addEventListener("click", ignoreRepeatedPress, true);
-resendEnhancedForms();
 trackForms();
 trackBusyButtons();

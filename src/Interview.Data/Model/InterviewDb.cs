@@ -30,6 +30,8 @@ public abstract class InterviewDb(DbContextOptions options) : DbContext(options)
 
     internal DbSet<DraftRow> Drafts => Set<DraftRow>();
 
+    internal DbSet<PressRow> Presses => Set<PressRow>();
+
     internal DbSet<ShortMockRow> ShortMocks => Set<ShortMockRow>();
 
     internal DbSet<TakeRow> Takes => Set<TakeRow>();
@@ -224,6 +226,7 @@ public abstract class InterviewDb(DbContextOptions options) : DbContext(options)
         ConfigureKeys(modelBuilder.Entity<OwnPictureRow>());
         ConfigureKeys(modelBuilder.Entity<ProblemReportRow>());
         ConfigureKeys(modelBuilder.Entity<DeletionRow>());
+        modelBuilder.Entity<PressRow>().HasIndex(press => press.At);
         ExplainTables.Configure(modelBuilder);
         StudyPlanTable.Configure(modelBuilder);
         TeamTables.Configure(modelBuilder);

@@ -2142,6 +2142,30 @@ partial class Format10
                 b.ToTable("partners");
             });
 
+        modelBuilder.Entity("Interview.Data.Model.PressRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<long>("At")
+                    .HasColumnType("bigint")
+                    .HasColumnName("at");
+
+                b.Property<string>("Response")
+                    .HasColumnType("text")
+                    .HasColumnName("response");
+
+                b.HasKey("Id")
+                    .HasName("pk_presses");
+
+                b.HasIndex("At")
+                    .HasDatabaseName("ix_presses_at");
+
+                b.ToTable("presses");
+            });
+
         modelBuilder.Entity("Interview.Data.Model.ProblemReportRow", b =>
             {
                 b.Property<Guid>("Id")

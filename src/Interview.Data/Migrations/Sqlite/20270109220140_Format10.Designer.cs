@@ -2137,6 +2137,30 @@ partial class Format10
                 b.ToTable("partners");
             });
 
+        modelBuilder.Entity("Interview.Data.Model.PressRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("at");
+
+                b.Property<string>("Response")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("response");
+
+                b.HasKey("Id")
+                    .HasName("pk_presses");
+
+                b.HasIndex("At")
+                    .HasDatabaseName("ix_presses_at");
+
+                b.ToTable("presses");
+            });
+
         modelBuilder.Entity("Interview.Data.Model.ProblemReportRow", b =>
             {
                 b.Property<Guid>("Id")

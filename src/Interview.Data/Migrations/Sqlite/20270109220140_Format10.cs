@@ -43,11 +43,32 @@ public partial class Format10 : Migration
             table: "emails",
             type: "TEXT",
             nullable: true);
+
+        migrationBuilder.CreateTable(
+            name: "presses",
+            columns: table => new
+            {
+                id = table.Column<Guid>(type: "TEXT", nullable: false),
+                at = table.Column<long>(type: "INTEGER", nullable: false),
+                response = table.Column<string>(type: "TEXT", nullable: true)
+            },
+            constraints: table =>
+            {
+                table.PrimaryKey("pk_presses", x => x.id);
+            });
+
+        migrationBuilder.CreateIndex(
+            name: "ix_presses_at",
+            table: "presses",
+            column: "at");
     }
 
     /// <inheritdoc />
     protected override void Down(MigrationBuilder migrationBuilder)
     {
+        migrationBuilder.DropTable(
+            name: "presses");
+
         migrationBuilder.DropColumn(
             name: "renewed_at",
             table: "sign_ins");

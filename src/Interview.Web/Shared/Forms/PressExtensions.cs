@@ -7,7 +7,7 @@ internal static class PressExtensions
 {
     /// <summary>
     /// Returns an ID for this press of a form's button, or null if no script sent it. A press that's sent again has the
-    /// same ID: see waiting.js.
+    /// same ID: see forms.js.
     /// </summary>
     /// <param name="user">Who pressed it. A new visitor becomes another one if their first response is lost.</param>
     public static Guid? FindPressId(this HttpRequest request, Guid user) =>

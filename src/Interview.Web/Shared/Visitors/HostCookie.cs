@@ -27,6 +27,9 @@ internal sealed class HostCookie : CookieBuilder
 
     public static HostCookie KnownBrowser => new("interview-known");
 
+    /// <summary>Carries a form's notice to the next page.</summary>
+    public static HostCookie Notice => new("interview-notice") { MaxAge = TimeSpan.FromMinutes(1) };
+
     /// <summary>The name without the database's ID, which releases up to 1.1.0 use.</summary>
     public string SharedName => _context.HttpContext is { Request.IsHttps: true } ? $"__Host-{_name}" : _name;
 

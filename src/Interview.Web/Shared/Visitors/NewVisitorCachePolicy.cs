@@ -1,6 +1,7 @@
 using System.Globalization;
 using Interview.Web.Shared.Content;
 using Interview.Web.Shared.Controls;
+using Interview.Web.Shared.Forms;
 using Interview.Web.Shared.Layout;
 using Microsoft.AspNetCore.OutputCaching;
 using Microsoft.Net.Http.Headers;
@@ -26,7 +27,8 @@ internal sealed class NewVisitorCachePolicy(LiveContent content, IAnnouncementSo
     {
         var http = context.HttpContext;
         var request = context.HttpContext.Request;
-        if (HttpMethods.IsGet(request.Method) && !request.QueryString.HasValue && http.User.GetVisitorId() is null)
+        var isNewVisitor = http.User.GetVisitorId() is null && !FormNotice.IsWaiting(request);
+        if (HttpMethods.IsGet(request.Method) && !request.QueryString.HasValue && isNewVisitor)
         {
             context.EnableOutputCaching = true;
             context.AllowCacheLookup = true;

@@ -3,6 +3,7 @@ using System.IO.Compression;
 using Interview.Data;
 using Interview.Data.Accounts;
 using Interview.Data.Drafts;
+using Interview.Data.Presses;
 using Interview.Data.Visitors;
 using Interview.Questions;
 using Interview.Web.Accounts;
@@ -14,6 +15,7 @@ using Interview.Web.Hiring.Api;
 using Interview.Web.Shared.Configuration;
 using Interview.Web.Shared.Content;
 using Interview.Web.Shared.Drafts;
+using Interview.Web.Shared.Forms;
 using Interview.Web.Shared.Visitors;
 using Interview.Web.Simulations;
 using Interview.Web.Simulations.Embedding;
@@ -109,6 +111,7 @@ internal static class InterviewApp
         });
         app.UseMiddleware<SecurityHeadersMiddleware>();
         app.UseMiddleware<HostCookieMiddleware>();
+        app.UseMiddleware<FullLoadMiddleware>();
     }
 
     private static void UseVisitors(WebApplication app)
@@ -148,6 +151,7 @@ internal static class InterviewApp
         app.UseMiddleware<JsonCharsetMiddleware>();
         app.UseMiddleware<FormGuardMiddleware>();
         app.UseMiddleware<DraftCleanupMiddleware>();
+        app.UseMiddleware<RepeatedPressMiddleware>();
         app.UseMiddleware<MissingFormMiddleware>();
     }
 
@@ -191,6 +195,7 @@ internal static class InterviewApp
             services.GetRequiredService<IdleVisitors>(),
             services.GetRequiredService<SignIns>(),
             services.GetRequiredService<FormDrafts>(),
+            services.GetRequiredService<PressLog>(),
             services.GetRequiredService<TimeProvider>(),
             services.GetRequiredService<ILogger<VisitorRetentionService>>()));
     }
@@ -207,7 +212,7 @@ internal static class InterviewApp
                 mud.SnackbarConfiguration.ShowTransitionDuration = 150;
                 mud.SnackbarConfiguration.HideTransitionDuration = 150;
             })
-            .AddRazorComponents()
+            .AddRazorComponents(pages => pages.TempDataCookie = HostCookie.Notice)
             .AddInteractiveServerComponents(circuits =>
                 circuits.DisconnectedCircuitMaxRetained = MaxDisconnectedCircuits)
             .AddHubOptions(hub =>

@@ -1,5 +1,6 @@
 using System.Net.Mime;
 using Interview.Web.Shared.Drafts;
+using Interview.Web.Shared.Forms;
 using Microsoft.AspNetCore.Components.Endpoints;
 
 namespace Interview.Web.Site.Hosting;
@@ -8,10 +9,6 @@ namespace Interview.Web.Site.Hosting;
 /// <remarks>Blazor answers such a request with a plain-text 400, which the error pages don't replace.</remarks>
 internal sealed class MissingFormMiddleware(RequestDelegate next, IServiceScopeFactory scopes)
 {
-    private static readonly object MissingKey = new();
-
-    public static bool IsFormMissing(HttpContext? context) => context?.Items.ContainsKey(MissingKey) == true;
-
     public Task InvokeAsync(HttpContext context)
     {
         var isPage = context.GetEndpoint()?.Metadata.GetMetadata<ComponentTypeMetadata>() is not null;
@@ -60,7 +57,7 @@ internal sealed class MissingFormMiddleware(RequestDelegate next, IServiceScopeF
     {
         context.Response.Clear();
         context.Response.StatusCode = StatusCodes.Status400BadRequest;
-        context.Items[MissingKey] = true;
+        context.Features.Set(new FormWarning("That didn't go through, because this page changed after you opened it."));
         DraftCleanupMiddleware.Keep(context);
 
         context.Request.Method = HttpMethods.Get;

@@ -1,4 +1,5 @@
 using Interview.Web.Hiring.Api;
+using Interview.Web.Shared.Forms;
 using Interview.Web.Shared.Mud;
 using Interview.Web.Simulations.Embedding;
 using Microsoft.AspNetCore.StaticAssets;
@@ -56,7 +57,10 @@ internal sealed class SecurityHeadersMiddleware(RequestDelegate next)
             // origin, which is the only thing that a browser says about it over plain HTTP.
             headers["Referrer-Policy"] = "strict-origin";
             headers["Permissions-Policy"] = "camera=(), geolocation=(), microphone=(self)";
-            SetEnhancedNavigation(headers, hasOwnPolicy: usesMudBlazor || frameRole is not null);
+
+            // A form's response is the page that's already open, so it has the right policy.
+            var isOtherPage = !FullLoadMiddleware.IsRequested(context.Request);
+            SetEnhancedNavigation(headers, hasOwnPolicy: isOtherPage && (usesMudBlazor || frameRole is not null));
             SetCaching(context);
             if (IsScriptOrFont(context))
             {

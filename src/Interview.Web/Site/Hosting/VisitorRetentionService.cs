@@ -1,19 +1,21 @@
 using Interview.Data;
 using Interview.Data.Accounts;
 using Interview.Data.Drafts;
+using Interview.Data.Presses;
 using Interview.Data.Visitors;
 
 namespace Interview.Web.Site.Hosting;
 
 /// <summary>
-/// Runs daily to delete expired sign-ins and drafts, as well as inactive visitors if the operator has set a retention
-/// period.
+/// Runs daily to delete expired sign-ins, drafts, and presses, as well as inactive visitors if the operator has set a
+/// retention period.
 /// </summary>
 internal sealed partial class VisitorRetentionService(
     TimeSpan? idle,
     IdleVisitors visitors,
     SignIns signIns,
     FormDrafts drafts,
+    PressLog presses,
     TimeProvider time,
     ILogger<VisitorRetentionService> log)
     : PeriodicService(TimeSpan.FromDays(1), time)
@@ -24,10 +26,11 @@ internal sealed partial class VisitorRetentionService(
     /// <inheritdoc/>
     protected override Task RunOnce(CancellationToken cancel) => DeleteExpired(cancel);
 
-    /// <summary>Deletes expired sign-ins and drafts, and visitors past the retention period.</summary>
+    /// <summary>Deletes what has expired, and visitors past the retention period.</summary>
     public async Task DeleteExpired(CancellationToken cancel)
     {
         await drafts.DeleteExpired(cancel);
+        await presses.DeleteOld(cancel);
         var expired = await signIns.DeleteExpired(cancel);
         var deleted = 0;
         if (idle is { } limit)

@@ -1,0 +1,61 @@
+using Interview.EndToEnd.Tests.App;
+using Interview.EndToEnd.Tests.Browser;
+using Interview.EndToEnd.Tests.Pages;
+using Interview.Web.Tests.Hiring.Assessing;
+using Microsoft.Playwright;
+
+namespace Interview.EndToEnd.Tests;
+
+/// <summary>What forms.js does for a form that loads a new page. The class kills its app, so it has its own.</summary>
+public sealed class PostFormTests(Chromium chromium, AppProcess app)
+    : BrowserTest(chromium, app), IClassFixture<AppProcess>
+{
+    private ILocator Form => Page.Locator("form:has([value=rename])");
+
+    private ILocator Name => Form.GetByLabel("Name");
+
+    private ILocator Rename => Form.GetByRole(AriaRole.Button);
+
+    public override async ValueTask InitializeAsync()
+    {
+        await App.Start();
+        await base.InitializeAsync();
+        var (email, teamUrl, _) = await App.CreateTeamWithSet();
+        await new AccountPages(Page, App) { Email = email }.SignIn(HiringTeam.Password);
+        await Expect(Page.Locator("h1")).ToHaveTextAsync("Account");
+        await Page.GotoAsync($"{teamUrl}/settings");
+        await Page.WaitForFunctionAsync("() => window.resendsForms");
+    }
+
+    [Fact]
+    public async Task A_refusal_gets_the_focus_and_the_corrected_form_goes_through()
+    {
+        await Name.FillAsync("See https://example.org");
+        await Rename.ClickAsync();
+
+        await Expect(Form.GetByRole(AriaRole.Alert)).ToBeFocusedAsync();
+        await Expect(Name).ToHaveValueAsync("See https://example.org");
+        await Name.FillAsync("Ledger");
+        await Name.PressAsync("Enter");
+        await Expect(Page.Locator(".form-notice")).ToHaveTextAsync("The team is renamed.");
+    }
+
+    [Fact]
+    [Trait("Category", "CI")]
+    public async Task A_press_while_the_server_is_down_stays_on_the_screen_and_goes_through_once()
+    {
+        var before = App.Database.CountRows()["audit_entries"];
+        await Name.FillAsync("Ledger");
+        await Page.WaitForFunctionAsync("() => customElements.get('pending-save')");
+        Visitor.ExpectLostServer();
+        await App.Kill();
+
+        await Rename.DblClickAsync();
+        await Expect(Page.NotSavedYet()).ToBeVisibleAsync();
+        await Expect(Name).ToHaveValueAsync("Ledger");
+        await App.Start();
+
+        await Expect(Page.Locator(".form-notice")).ToHaveTextAsync("The team is renamed.");
+        Assert.Equal(before + 1, App.Database.CountRows()["audit_entries"]);
+    }
+}
