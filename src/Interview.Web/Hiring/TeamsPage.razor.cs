@@ -1,5 +1,4 @@
 using Interview.Data.Hiring.Members;
-using Interview.Web.Accounts.Access;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Components;
 
@@ -9,10 +8,6 @@ namespace Interview.Web.Hiring;
 public sealed partial class TeamsPage
 {
     private IReadOnlyList<Membership> _teams = [];
-    private string? _problem;
-
-    [SupplyParameterFromForm(Name = "name")]
-    private string? Name { get; set; }
 
     /// <summary>Any value shows the list of teams, even if there's only one.</summary>
     [SupplyParameterFromQuery]
@@ -23,12 +18,6 @@ public sealed partial class TeamsPage
 
     [Inject]
     private TeamStore Teams { get; set; } = null!;
-
-    [Inject]
-    private OperatorAuthorizer Operators { get; set; } = null!;
-
-    [Inject]
-    private LocalInstallation Installation { get; set; } = null!;
 
     [Inject]
     private NavigationManager Navigation { get; set; } = null!;
@@ -46,21 +35,5 @@ public sealed partial class TeamsPage
         {
             Navigation.NavigateTo($"/teams/{only.Id}");
         }
-    }
-
-    private async Task Create()
-    {
-        // On a server, anyone who signs up may be a candidate.
-        var getsReservedQuestions = Installation.IsOwner(Context) || await Operators.IsOperator(Context.User);
-        var team = getsReservedQuestions
-            ? await Teams.CreateWithReservedQuestions(Context.GetMemberId(), Name ?? "")
-            : await Teams.Create(Context.GetMemberId(), Name ?? "");
-        if (team is not Guid id)
-        {
-            _problem = team.Refusal?.Message;
-            return;
-        }
-
-        Navigation.NavigateTo($"/teams/{id}");
     }
 }

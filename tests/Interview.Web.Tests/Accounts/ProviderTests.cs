@@ -129,7 +129,7 @@ public sealed class ProviderTests(ProviderTests.ConnectedApp app) : IClassFixtur
         await SignUp(_browser, "owner@company.example");
         using var created = await _browser.Submit("/teams", "main form", ("name", "Payments"));
         var members = $"{created.Target()}/members";
-        using var set = await _browser.Submit(members, "form[action$='/members/rules']", ("role", "Reviewer"));
+        using var set = await _browser.Submit(members, "form:has([value^=rule-])", ("role", "Reviewer"));
         var (colleague, stranger) = (app.CreateClient(), app.CreateClient());
 
         await SignUp(colleague, "colleague@company.example");

@@ -174,7 +174,8 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
     {
         var (owner, address, team) = await Team();
         using var chosen = await owner.Sends($"{team}/settings", "choose", ("wanted", "DeletionAsked"));
-        Assert.Equal("DeletionAsked", Value(Assert.Single((await chosen.Page()).QuerySelectorAll("[checked]"))));
+        var settings = await owner.Browser.Page(chosen.Target()!);
+        Assert.Equal("DeletionAsked", Value(Assert.Single(settings.QuerySelectorAll("[checked]"))));
         using var sent = await owner.Sends($"{team}/start", "invite", [.. Choices, ("people", Ines)]);
         var link = LinkIn(Assert.Single(await app.Emails()));
 

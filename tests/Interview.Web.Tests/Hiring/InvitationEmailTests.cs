@@ -129,7 +129,7 @@ public sealed class InvitationEmailTests(InvitationEmailTests.HandSendingApp app
         Assert.Equal("kim@example.org", mail.To.Mailboxes.Single().Address);
         Assert.Contains("invited as a reviewer", joining.Body!.TextContent, StringComparison.Ordinal);
         Assert.NotNull((await refused.Page()).QuerySelector("main [role=alert]"));
-        Assert.Single((await invited.Page()).QuerySelectorAll("form[action$='/withdraw']"));
+        Assert.Single((await invited.Page()).QuerySelectorAll("form:has([value^=withdraw-])"));
     }
 
     private static async Task<List<string?>> Emails(ApiClient client, string page)

@@ -154,10 +154,10 @@ public sealed class TeamPageTests(SmallApp app)
         var key = Link(await invited.Page()).Split('/')[^1];
         await app.Services.GetRequiredService<DeletionRequests>().Submit(key, TestContext.Current.CancellationToken);
 
-        using var deleted = await owner.Browser.Submit(team, "form[action$='/report/delete']", ("sure", "on"));
+        using var deleted = await owner.Browser.Submit(team, "form:has([value^=delete-])", ("sure", "on"));
 
-        Assert.Equal($"{team}/candidates?deleted=yes", deleted.Target());
-        Assert.Null((await owner.Browser.Page(team)).QuerySelector("form[action$='/report/delete']"));
+        Assert.Equal($"{team}/candidates", deleted.Target());
+        Assert.Null((await owner.Browser.Page(team)).QuerySelector("form:has([value^=delete-])"));
         Assert.Null((await owner.OpenList(address)).QuerySelector("button[form=renew]"));
     }
 
@@ -191,14 +191,16 @@ public sealed class TeamPageTests(SmallApp app)
         Assert.Null(setPage.QuerySelector("main :is(form, .primary, .add-row, input:enabled)"));
         Assert.Null((await viewer.Browser.Page($"{team}/items")).QuerySelector("main .primary"));
         var leaving = Assert.Single((await viewer.Browser.Page($"{team}/members")).QuerySelectorAll("main form"));
-        Assert.EndsWith($"{viewer.Id}/remove", leaving.GetAttribute("action"), StringComparison.Ordinal);
+        Assert.Equal($"remove-{viewer.Id}", leaving.QuerySelector("[name=_handler]")!.GetAttribute("value"));
         foreach (var page in new[] { $"{team}/log", $"{team}/items/new", $"{team}/assessments/new", candidates })
         {
             await viewer.Browser.Page(page, HttpStatusCode.NotFound);
         }
 
-        using var promoted = await viewer.Browser.Post($"{team}/members/{viewer.Id}/role", ("role", "Owner"));
-        Assert.Equal(HttpStatusCode.NotFound, promoted.StatusCode);
+        using var promoted = await viewer.Browser.SubmitEarlierForm(
+            $"{team}/members", $"role-{viewer.Id}", ("role", "Owner"));
+        Assert.Equal(HttpStatusCode.BadRequest, promoted.StatusCode);
+        await viewer.Browser.Page($"{team}/log", HttpStatusCode.NotFound);
     }
 
     [Fact]
@@ -208,13 +210,12 @@ public sealed class TeamPageTests(SmallApp app)
         var team = await owner.CreatesTeam();
         var reviewer = await owner.Invites(team, TeamRole.Reviewer);
 
-        using var left = await reviewer.Browser.Submit(
-            $"{team}/members", $"form[action='{team}/members/{reviewer.Id}/remove']");
+        using var left = await reviewer.Sends($"{team}/members", $"remove-{reviewer.Id}");
 
         Assert.Equal("/teams", left.Target());
         await reviewer.Browser.Page(team, HttpStatusCode.NotFound);
         var page = await owner.Browser.Page($"{team}/members");
-        Assert.Null(page.QuerySelector($"form[action='{team}/members/{owner.Id}/remove']"));
+        Assert.Null(page.QuerySelector($"form:has([value='remove-{owner.Id}'])"));
         var log = (await owner.Browser.Page($"{team}/log")).QuerySelectorAll(".audit-log strong");
         Assert.Matches(@"^Removed \S+@example\.org from the team$", log[0].TextContent);
     }
@@ -251,16 +252,17 @@ public sealed class TeamPageTests(SmallApp app)
         using var created = await owner.Sends(
             keys, "create", ("name", "Tracker"), ("scope", "ReadSets"), ("scope", "ManageCandidates"));
         var page = await created.Page();
-        var key = ("key", page.QuerySelector("button[name=key]")!.GetAttribute("value")!);
+        var withdraw = page.QuerySelector("[value^=withdraw-]")!.GetAttribute("value")!;
 
-        using var first = await owner.Browser.Post($"{team}/keys/withdraw", key);
-        using var second = await owner.Browser.Post($"{team}/keys/withdraw", key);
+        using var first = await owner.Browser.SubmitEarlierForm(keys, withdraw);
+        using var second = await owner.Browser.SubmitEarlierForm(keys, withdraw);
 
         Assert.StartsWith("Choose what the key", await Problem(refused), StringComparison.Ordinal);
         Assert.Equal(
             ApiScopeLabels.DescribeAll(ApiScopes.ReadSets | ApiScopes.ManageCandidates),
             page.QuerySelector(".account-list small")!.TextContent);
-        Assert.Equal((keys, keys), (first.Target(), second.Target()));
+        Assert.Equal((keys, HttpStatusCode.BadRequest), (first.Target(), second.StatusCode));
+        Assert.Null((await second.Page()).QuerySelector("[value^=withdraw-]"));
     }
 
     [Fact]

@@ -12,10 +12,16 @@ public sealed class TeamRefusalTests(SmallApp app)
     {
         var owner = await Member.Register(app);
         var stranger = await Member.Register(app);
-        var url = $"{await owner.CreatesTeam()}/members/{owner.Id}/remove";
+        var url = $"{await owner.CreatesTeam()}/members";
 
-        Assert.Contains("A team needs an owner.", await PostRefused(owner, url), StringComparison.Ordinal);
-        Assert.Contains("Page not found", await PostRefused(stranger, url), StringComparison.Ordinal);
+        using var left = await owner.Browser.SubmitEarlierForm(url, $"remove-{owner.Id}");
+        using var demoted = await owner.Browser.SubmitEarlierForm(url, $"role-{owner.Id}", ("role", "Viewer"));
+        using var removed = await stranger.Browser.SubmitEarlierForm(url, $"remove-{owner.Id}");
+
+        Assert.All(await Task.WhenAll(left.Page(), demoted.Page()), page => Assert.StartsWith(
+            "A team needs an owner.", page.Read("form [role=alert]"), StringComparison.Ordinal));
+        Assert.Equal(HttpStatusCode.NotFound, removed.StatusCode);
+        Assert.Equal("Page not found", (await removed.Page()).Read("h1"));
     }
 
     [Fact]
@@ -28,12 +34,5 @@ public sealed class TeamRefusalTests(SmallApp app)
         using var refused = await owner.Sends(url, "open", ("most", "0"));
 
         Assert.Contains("Enter a limit from 1 to 10,000.", await refused.Text(), StringComparison.Ordinal);
-    }
-
-    private static async Task<string> PostRefused(Member member, string url)
-    {
-        using var response = await member.Browser.Post(url);
-        Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);
-        return await response.Text();
     }
 }

@@ -37,10 +37,8 @@ public sealed class WebhookTests(WebhookApp app) : IClassFixture<WebhookApp>
         AssertSigned(secret, body, headers);
         Assert.Contains($"{candidate}", body, StringComparison.Ordinal);
 
-        var delivery = (await owner.Browser.Page(page))
-            .QuerySelector("li:contains('candidate.finished') button[form=again]")!.GetAttribute("value")!;
-        using var again = await owner.Browser.Submit(page, "#again", ("delivery", delivery));
-        Assert.Equal($"{page}#webhooks", again.Target());
+        using var again = await owner.Browser.Submit(page, "li:contains('candidate.finished') form");
+        Assert.EndsWith($"{page}#webhooks", again.Headers.Location!.OriginalString, StringComparison.Ordinal);
         Assert.Equal(headers["webhook-id"], (await NextFinished()).Headers["webhook-id"]);
 
         // Other events about the candidate are due too. Each outcome is recorded before the test continues.
@@ -102,12 +100,11 @@ public sealed class WebhookTests(WebhookApp app) : IClassFixture<WebhookApp>
         using var added = await owner.Sends(page, "add", ("address", receiver.Address));
         var form = await added.Page();
 
-        using var sent = await owner.Browser.Submit(
-            page, "#test", ("webhook", form.QuerySelector("button[form=test]")!.GetAttribute("value")!));
+        using var sent = await owner.Browser.Submit(page, "form:has([value^=test-])");
 
         var (body, headers) = await receiver.Next();
         AssertSigned(form.QuerySelector("#webhook-secret")!.GetAttribute("value")!, body, headers);
-        var shown = (await owner.Browser.Page(sent.Target()!)).QuerySelector("main")!.TextContent;
+        var shown = (await sent.Page()).QuerySelector("main")!.TextContent;
         Assert.Contains("webhook.test", body, StringComparison.Ordinal);
         Assert.Contains(said, shown, StringComparison.Ordinal);
         Assert.Contains(listed, shown, StringComparison.Ordinal);

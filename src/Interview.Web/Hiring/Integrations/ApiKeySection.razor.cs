@@ -1,5 +1,6 @@
 using Interview.Data.Hiring.Api;
 using Interview.Web.Shared;
+using Interview.Web.Shared.Forms;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Hiring.Integrations;
@@ -9,7 +10,6 @@ public sealed partial class ApiKeySection
 {
     private IReadOnlyList<ApiKey> _keys = [];
     private string? _key;
-    private string? _problem;
 
     [Parameter, EditorRequired]
     public Guid TeamId { get; set; }
@@ -17,31 +17,35 @@ public sealed partial class ApiKeySection
     [Parameter, EditorRequired]
     public Guid User { get; set; }
 
-    [SupplyParameterFromForm(Name = "name")]
+    [SupplyParameterFromForm(Name = "name", FormName = "create")]
     private string? Name { get; set; }
 
-    [SupplyParameterFromForm(Name = "scope")]
+    [SupplyParameterFromForm(Name = "scope", FormName = "create")]
     private string[]? Scopes { get; set; }
 
     [Inject]
     private ApiKeys Keys { get; set; } = null!;
+
+    private ApiScopes ChosenScopes => (Scopes ?? []).Aggregate(
+        ApiScopes.None, (chosen, scope) => chosen | (FormText.ParseEnum<ApiScopes>(scope) ?? ApiScopes.None));
 
     /// <inheritdoc/>
     protected override Task OnInitializedAsync() => LoadData();
 
     private async Task LoadData() => _keys = await Keys.ListForTeam(User, TeamId) ?? [];
 
-    private async Task Create()
+    private async Task<Result<NextPage>> Create()
     {
-        var scopes = ApiScopes.None;
-        foreach (var scope in Scopes ?? [])
+        var result = await Keys.Create(User, TeamId, Name ?? "", ChosenScopes);
+        if (result is string key)
         {
-            scopes |= FormText.ParseEnum<ApiScopes>(scope) ?? ApiScopes.None;
+            _key = key;
+            await LoadData();
+            StateHasChanged();
         }
 
-        var result = await Keys.Create(User, TeamId, Name ?? "", scopes);
-        _key = result is string key ? key : null;
-        _problem = result.Refusal?.Message;
-        await LoadData();
+        return result.Map(_ => NextPage.InPlace);
     }
+
+    private async Task<Result<NextPage>> Withdraw(ApiKey key) => (await Keys.Withdraw(User, TeamId, key.Id)).ThenShow();
 }

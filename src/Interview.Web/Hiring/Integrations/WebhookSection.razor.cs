@@ -1,6 +1,7 @@
 using Interview.Data.Hiring;
 using Interview.Data.Hiring.Webhooks;
 using Interview.Web.Hiring.Webhooks;
+using Interview.Web.Shared.Forms;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Hiring.Integrations;
@@ -10,9 +11,8 @@ public sealed partial class WebhookSection
 {
     private IReadOnlyList<Webhook> _webhooks = [];
     private IReadOnlyList<Delivery> _deliveries = [];
-    private string? _address;
     private string? _secret;
-    private string? _problem;
+    private Delivery? _test;
 
     [Parameter, EditorRequired]
     public Guid TeamId { get; set; }
@@ -20,21 +20,22 @@ public sealed partial class WebhookSection
     [Parameter, EditorRequired]
     public Guid User { get; set; }
 
-    [SupplyParameterFromForm(Name = "address")]
+    [SupplyParameterFromForm(Name = "address", FormName = "add")]
     private string? Address { get; set; }
-
-    [SupplyParameterFromQuery]
-    private string? Test { get; set; }
-
-    /// <summary>The test that was just sent, or null. It's also null after the form for a new URL is posted.</summary>
-    private Delivery? TestDelivery =>
-        Address is null ? _deliveries.FirstOrDefault(delivery => $"{delivery.Id}" == Test) : null;
 
     [Inject]
     private WebhookEndpoints Webhooks { get; set; } = null!;
 
     [Inject]
     private WebhookUrlPolicy Addresses { get; set; } = null!;
+
+    [Inject]
+    private WebhookClient Client { get; set; } = null!;
+
+    [Inject]
+    private DeliveryQueue Queue { get; set; } = null!;
+
+    private string SectionUrl => $"/teams/{TeamId}/integrations#webhooks";
 
     /// <inheritdoc/>
     protected override Task OnInitializedAsync() => LoadData();
@@ -45,24 +46,45 @@ public sealed partial class WebhookSection
         _deliveries = await Webhooks.ListDeliveries(User, TeamId) ?? [];
     }
 
-    private async Task Add()
+    private async Task<Result<NextPage>> Add()
     {
-        _address = Address ?? "";
-        if (Addresses.Parse(_address) is not { } address)
+        if (Addresses.Parse(Address ?? "") is not { } address)
         {
-            _problem = new TeamRefusal.InvalidUrl(WebhookEndpoints.MaxUrlLength).Message;
-            return;
+            return new TeamRefusal.InvalidUrl(WebhookEndpoints.MaxUrlLength);
         }
 
         var result = await Webhooks.Add(User, TeamId, address.AbsoluteUri);
-        if (result is not NewWebhook added)
+        if (result is NewWebhook added)
         {
-            _problem = result.Refusal?.Message;
-            return;
+            _secret = added.Secret;
+            await LoadData();
+            StateHasChanged();
         }
 
-        _address = null;
-        _secret = added.Secret;
-        await LoadData();
+        return result.Map(_ => NextPage.InPlace);
     }
+
+    /// <summary>Sends immediately, without retries, and shows the response.</summary>
+    private async Task<Result<NextPage>> SendTest(Webhook webhook)
+    {
+        if (await Webhooks.Test(User, TeamId, webhook.Id) is not { } test)
+        {
+            return new Refusal.NotFound();
+        }
+
+        var outcome = await Client.Send(test, CancellationToken.None);
+
+        // IsGone keeps the queue from retrying a failed test.
+        await Queue.RecordOutcome(test.Id, outcome with { IsGone = true });
+        await LoadData();
+        _test = _deliveries.FirstOrDefault(delivery => delivery.Id == test.Id);
+        StateHasChanged();
+        return NextPage.InPlace;
+    }
+
+    private async Task<Result<NextPage>> Remove(Webhook webhook) =>
+        (await Webhooks.Remove(User, TeamId, webhook.Id)).ThenShow(SectionUrl);
+
+    private async Task<Result<NextPage>> SendAgain(Delivery delivery) =>
+        (await Webhooks.SendAgain(User, TeamId, delivery.Id)).ThenShow(SectionUrl);
 }

@@ -6,16 +6,16 @@ using Interview.Data.Hiring.People;
 using Interview.Playback.Formatting;
 using Interview.Web.Hiring.Inviting;
 using Interview.Web.Shared.Controls;
+using Interview.Web.Shared.Forms;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Hiring.People;
 
 /// <summary>Says how long a person's data is kept, and offers to export or delete all of it.</summary>
-public sealed partial class CandidateDataSection(LiveInterviews interviews, NavigationManager navigation)
+public sealed partial class CandidateDataSection(LiveInterviews interviews)
 {
     // Interviews without a test have no settings page, so their date is changed here.
     private Assessment? _interviewRecords;
-    private string? _error;
 
     /// <summary>The team.</summary>
     [Parameter, EditorRequired] public required Team Team { get; set; }
@@ -26,11 +26,15 @@ public sealed partial class CandidateDataSection(LiveInterviews interviews, Navi
     /// <summary>The URL of the candidate's page.</summary>
     [Parameter, EditorRequired] public required string PageUrl { get; set; }
 
-    [SupplyParameterFromForm(Name = "keep")] private string? Keep { get; set; }
+    [SupplyParameterFromForm(Name = "keep", FormName = "deletion-date")] private string? Keep { get; set; }
 
     [CascadingParameter] private HttpContext Context { get; set; } = null!;
 
     private bool CanCurate => Team.Role.Allows(TeamRight.Curate);
+
+    private bool IsPosted =>
+        Context.Request.IsPostOf("deletion-date")
+        || Context.Request.IsPostOf(DeleteCandidateForm.GetName(Profile.Main.Id));
 
     private bool HasResults => Profile.Records.Any(record => record.HasResult);
 
@@ -55,17 +59,17 @@ public sealed partial class CandidateDataSection(LiveInterviews interviews, Navi
         return count == 0 ? test : $"{test}, and {Numbers.Pluralize(count, "interview")}";
     }
 
-    private async Task SaveDate(Assessment records)
+    private async Task<Result<NextPage>> SaveDate(Assessment records)
     {
         // Invalid input becomes a date in the past, which is refused.
         var date = LocalTimeInput.Parse(Keep) ?? DateTimeOffset.MinValue;
         var result = await interviews.SetDeletionDate(Context.GetMemberId(), Team.Id, records.Id, date);
-        if (result is Done)
+        if (result.Refusal is TeamRefusal.InvalidTerms)
         {
-            navigation.NavigateTo(PageUrl);
-            return;
+            var closing = TimeText.FormatDateTime(records.Terms.ClosesAt);
+            return new Refusal.Invalid($"Choose a future date after {closing}.");
         }
 
-        _error = $"Choose a future date after {TimeText.FormatDateTime(records.Terms.ClosesAt)}.";
+        return result.ThenShow(PageUrl);
     }
 }

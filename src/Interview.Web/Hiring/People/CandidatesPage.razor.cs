@@ -20,7 +20,6 @@ public sealed partial class CandidatesPage(
     [SupplyParameterFromQuery] private string? Sort { get; set; }
     [SupplyParameterFromQuery] private string? Page { get; set; }
     [SupplyParameterFromQuery(Name = "q")] private string? Search { get; set; }
-    [SupplyParameterFromQuery] private string? Deleted { get; set; }
 
     /// <summary>The test of the invitation that's being changed, if it isn't the listed one.</summary>
     [SupplyParameterFromQuery(Name = "test")] private string? InvitationTest { get; set; }

@@ -1,15 +1,15 @@
 using Interview.Data.Hiring.People;
 using Interview.Web.Shared.Controls;
+using Interview.Web.Shared.Forms;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Hiring.People;
 
 /// <summary>Corrects a candidate's name or address, or merges a duplicate into them.</summary>
-public sealed partial class ProfileForms(CandidateProfiles profiles, NavigationManager navigation)
+public sealed partial class ProfileForms(CandidateProfiles profiles)
 {
     private readonly List<(string Email, CandidateProfile Other)> _sharing = [];
     private List<CandidateProfile> _matches = [];
-    private string? _error;
 
     /// <summary>The team's ID.</summary>
     [Parameter, EditorRequired] public required Guid TeamId { get; set; }
@@ -34,6 +34,9 @@ public sealed partial class ProfileForms(CandidateProfiles profiles, NavigationM
     [SupplyParameterFromForm(Name = "address", FormName = "correct-email")] private string? Email { get; set; }
 
     [CascadingParameter] private HttpContext Context { get; set; } = null!;
+
+    private bool IsOpen =>
+        Search is not null || Context.Request.IsPostOf("rename") || Context.Request.IsPostOf("correct-email");
 
     private List<SelectOption> Addresses =>
     [
@@ -63,34 +66,27 @@ public sealed partial class ProfileForms(CandidateProfiles profiles, NavigationM
     private static string GetKey(CandidateRecord record) =>
         CandidateAddresses.ToPersonKey(record.Name ?? "", record.Email ?? "");
 
-    private async Task CorrectEmail()
+    private async Task<Result<NextPage>> CorrectEmail()
     {
         var record = Guid.TryParse(Record, out var chosen) ? chosen : CandidateId;
-        RedirectOrShowError(await profiles.CorrectEmail(Context.GetMemberId(), TeamId, record, Email ?? ""));
+        var result = await profiles.CorrectEmail(Context.GetMemberId(), TeamId, record, Email ?? "");
+        return result.ThenShow(PageUrl);
     }
 
-    private async Task Rename() =>
-        RedirectOrShowError(await profiles.Rename(Context.GetMemberId(), TeamId, CandidateId, Name ?? ""));
+    private async Task<Result<NextPage>> Rename()
+    {
+        var result = await profiles.Rename(Context.GetMemberId(), TeamId, CandidateId, Name ?? "");
+        return result.ThenShow(PageUrl);
+    }
 
-    private async Task Merge()
+    private async Task<Result<NextPage>> Merge()
     {
         if (!Guid.TryParse(Duplicate, out var duplicate))
         {
-            _error = "Choose the candidate to merge.";
-            return;
+            return new Refusal.Invalid("Choose the candidate to merge.");
         }
 
-        RedirectOrShowError(await profiles.Merge(Context.GetMemberId(), TeamId, CandidateId, duplicate));
-    }
-
-    private void RedirectOrShowError(Result<Done> result)
-    {
-        if (result is Refusal refusal)
-        {
-            _error = refusal.Message;
-            return;
-        }
-
-        navigation.NavigateTo(PageUrl);
+        var result = await profiles.Merge(Context.GetMemberId(), TeamId, CandidateId, duplicate);
+        return result.ThenShow(PageUrl);
     }
 }

@@ -1,6 +1,4 @@
-using Interview.Data.Hiring.Assessing;
 using Interview.Data.Hiring.Reports;
-using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Hiring.Reports;
 
@@ -9,20 +7,7 @@ internal static class AssessmentReportEndpoints
 {
     public static void MapAssessmentReports(this IEndpointRouteBuilder assessment)
     {
-        assessment.MapPost("/candidates/{candidate:guid}/report/delete", DeleteCandidate);
         assessment.MapPost("/share/{link:guid}/withdraw", WithdrawLink);
-    }
-
-    private static async Task<IResult> DeleteCandidate(
-        Guid teamId, Guid candidate, [FromForm] string? sure, CandidateData data, HttpContext context)
-    {
-        if (sure != "on")
-        {
-            return TypedResults.NotFound();
-        }
-
-        var result = await data.Delete(context.GetMemberId(), teamId, candidate);
-        return result.RedirectOrNotFound($"/teams/{teamId}/candidates?deleted=yes");
     }
 
     private static async Task<IResult> WithdrawLink(

@@ -223,10 +223,8 @@ public sealed class ApiTests(SmallApp app) : IClassFixture<SmallApp>
         var team = await owner.CreatesTeam();
         var client = await ApiClient.Create(app, owner, team, "ReadSets");
         await client.Gets("/sets");
-        var key = (await owner.Browser.Page($"{team}/integrations"))
-            .QuerySelector("button[form=withdraw]")!.GetAttribute("value")!;
 
-        using var withdrawn = await owner.Browser.Submit($"{team}/integrations", "#withdraw", ("key", key));
+        using var withdrawn = await owner.Browser.Submit($"{team}/integrations", "form:has([value^=withdraw-])");
 
         await client.Gets("/sets", HttpStatusCode.Unauthorized);
     }

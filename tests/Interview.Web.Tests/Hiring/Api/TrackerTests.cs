@@ -325,8 +325,7 @@ public sealed partial class TrackerTests(TrackerApp app) : IClassFixture<Tracker
     private static async Task Disconnect(HiringTeam team)
     {
         var page = $"/teams/{team.Id}/integrations";
-        var key = (await team.Browser.Page(page)).QuerySelector("button[form=disconnect]")!.GetAttribute("value")!;
-        using var answer = await team.Browser.Submit(page, "#disconnect", ("key", key));
+        using var answer = await team.Browser.Submit(page, "button[form$=-disconnect]");
         Assert.Equal(HttpStatusCode.Redirect, answer.StatusCode);
     }
 
@@ -363,7 +362,7 @@ public sealed partial class TrackerTests(TrackerApp app) : IClassFixture<Tracker
     private async Task<Tracker> Connect(HiringTeam team, string name, string secret)
     {
         using var connected = await team.Browser.Submit(
-            $"/teams/{team.Id}/integrations", $"[aria-labelledby={name}] form", ("secret", secret), ("replace", "on"));
+            $"/teams/{team.Id}/integrations", $"form:has([value={name}])", ("secret", secret), ("replace", "on"));
         return new Tracker(app, name, (await connected.Page()).QuerySelector("#tracker-key")!.GetAttribute("value")!);
     }
 

@@ -90,7 +90,7 @@ public sealed class LeavingTests(TeamApp app) : IAsyncLifetime
         Assert.Contains($"Created by {email}", await Text(_team.Browser, Members), StringComparison.Ordinal);
         await Goes("is removed");
 
-        using var kept = await _team.Browser.Submit(Members, ".leftovers [formaction$='/keep']");
+        using var kept = await _team.Browser.Submit(Members, ".leftovers form:has([value^=keep-])");
 
         Assert.Null((await _team.Browser.Page(Members)).QuerySelector(".leftovers"));
         Assert.True(await Works(key));
@@ -149,9 +149,10 @@ public sealed class LeavingTests(TeamApp app) : IAsyncLifetime
     {
         using var answer = await (way switch
         {
-            "is removed" => _team.Browser.Submit(Members, $"form[action$='{_user}/remove']"),
-            "leaves" => _leaver.Submit(Members, $"form[action$='{_user}/remove']"),
-            "becomes a viewer" => _team.Browser.Submit(Members, $"form[action$='{_user}/role']", ("role", "Viewer")),
+            "is removed" => _team.Browser.Submit(Members, $"form:has([value='remove-{_user}'])"),
+            "leaves" => _leaver.Submit(Members, $"form:has([value='remove-{_user}'])"),
+            "becomes a viewer" => _team.Browser.Submit(
+                Members, $"form:has([value='role-{_user}'])", ("role", "Viewer")),
             _ => _leaver.Submit("/account/data", "main form", ("sure", "on")),
         });
         Assert.True(answer.StatusCode < HttpStatusCode.BadRequest, $"{way}: {answer.StatusCode}");

@@ -46,7 +46,7 @@ public sealed class OutdatedKeyTests(TeamApp app)
         await team.Writes(Text.Replace("level: 2", "level: 3", StringComparison.Ordinal), id);
         await Assert.AllAsync(pages, async url => Assert.True(await Warns(url)));
 
-        using var response = await team.Browser.Submit(pages[0], "form[action$='/fix-key']");
+        using var response = await team.Browser.Submit(pages[0], "form:has([value=fix-key])");
 
         var teamQuestion = (await questionStore.Find(team.Owner, team.Id, id, Cancel))!;
         Assert.Equal((answer, 3), (teamQuestion.Question.RightAnswer.Plain, teamQuestion.Question.Level));

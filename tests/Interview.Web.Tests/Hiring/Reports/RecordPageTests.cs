@@ -90,7 +90,7 @@ public sealed class RecordPageTests(TeamApp app)
         var (viewer, id) = await team.Joins(TeamRole.Viewer);
 
         using var saved = await team.Browser.Submit(
-            $"/teams/{team.Id}/members", $"form[action$='{id}/assessments']", ("assessment", Last(given)));
+            $"/teams/{team.Id}/members", $"form:has([value='assessments-{id}'])", ("assessment", Last(given)));
 
         await viewer.Page(given);
         await Get(viewer, $"{given}/table.xlsx");

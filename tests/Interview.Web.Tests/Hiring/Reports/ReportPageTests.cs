@@ -132,11 +132,13 @@ public sealed class ReportPageTests(TeamApp app) : IClassFixture<TeamApp>
         var assessment = await team.Assesses(Choice);
         var report = await team.AddAttempt(assessment, "Some Name", "0");
 
-        using var unsure = await team.Browser.Submit(report, "form[action$='/delete']");
-        Assert.Equal(HttpStatusCode.NotFound, unsure.StatusCode);
-        using var deleted = await team.Browser.Submit(report, "form[action$='/delete']", ("sure", "on"));
+        using var unsure = await team.Browser.Submit(report, "form:has([value^=delete-])");
+        Assert.StartsWith("Check the box", (await unsure.Page()).Read("[open] [role=alert]"), StringComparison.Ordinal);
+        using var deleted = await team.Browser.Submit(report, "form:has([value^=delete-])", ("sure", "on"));
 
-        Assert.EndsWith("/candidates?deleted=yes", deleted.Target(), StringComparison.Ordinal);
+        Assert.Equal($"/teams/{team.Id}/candidates", deleted.Target());
+        var list = await team.Browser.Page(deleted.Target()!);
+        Assert.Equal("The candidate's data was deleted.", list.Read(".form-notice"));
         await team.Browser.Page(report, HttpStatusCode.NotFound);
         var statistics = await team.Browser.Page($"{assessment}/marking?view=questions");
         Assert.Equal(["1", "1 of 1"], Texts(statistics, ".item td")[..2]);
