@@ -1,3 +1,4 @@
+using Interview.Data.Questions;
 using Interview.Questions;
 using Interview.Questions.Tests;
 using Interview.Web.Hiring.TeamQuestions;
@@ -78,7 +79,7 @@ public sealed class ItemPageTests(SmallApp app)
     {
         var text = Checked.Replace("overlap: 1", expected, StringComparison.Ordinal);
 
-        var read = Lint.Validate(TeamQuestionIds.ToId($"{Guid.NewGuid():n}"), text);
+        var read = Lint.Validate($"{OwnQuestions.SubjectSlug}/{Guid.NewGuid():n}", text);
 
         Assert.Null(read.Problem);
         Assert.Equal(new TeamQuestionClaim(says, holds), Assert.Single(read.Claims));
@@ -92,7 +93,7 @@ public sealed class ItemPageTests(SmallApp app)
         Assert.True(examples.Length > 1);
         Assert.All(examples, example =>
         {
-            var read = Lint.Validate(TeamQuestionIds.ToId($"{Guid.NewGuid():n}"), example.Text);
+            var read = Lint.Validate($"{OwnQuestions.SubjectSlug}/{Guid.NewGuid():n}", example.Text);
             Assert.NotNull(read.Question);
             Assert.All(read.Claims, claim => Assert.True(claim.Holds, claim.Text));
         });
@@ -141,7 +142,7 @@ public sealed class ItemPageTests(SmallApp app)
     {
         var text = Checked.Replace("level: 2", "level: 9", StringComparison.Ordinal);
 
-        var read = Lint.Validate(TeamQuestionIds.ToId($"{Guid.NewGuid():n}"), text);
+        var read = Lint.Validate($"{OwnQuestions.SubjectSlug}/{Guid.NewGuid():n}", text);
 
         Assert.Null(read.Question);
         Assert.StartsWith("Line 5: ", read.Problem, StringComparison.Ordinal);
@@ -152,5 +153,5 @@ public sealed class ItemPageTests(SmallApp app)
 
     /// <summary>Reads the text of a file of the bank.</summary>
     private TeamQuestionValidationResult Read(string file) =>
-        Lint.Validate(TeamQuestionIds.ToId($"{Guid.NewGuid():n}"), TeamQuestionText.WithoutId(file));
+        Lint.Validate($"{OwnQuestions.SubjectSlug}/{Guid.NewGuid():n}", TeamQuestionText.WithoutId(file));
 }

@@ -1,6 +1,6 @@
+using Interview.Data.Questions;
 using Interview.Questions;
 using Interview.Questions.Checking;
-using Interview.Web.Hiring.TeamQuestions;
 using Interview.Web.Hiring.TeamQuestions.Editing;
 using Interview.Web.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
@@ -85,5 +85,5 @@ public sealed class CopiedRunTests(App app)
     private QuestionDraft Copy() => new(CopiedRuns.Copy(Bank.Find("replication/local-quorums-in-two-data-centers")!));
 
     private Task<CheckedDraft> Check(QuestionDraft draft) => app.Services.GetRequiredService<DraftChecker>()
-        .Check(Guid.NewGuid(), TeamQuestionIds.ToId($"{Guid.NewGuid():n}"), draft);
+        .Check(Guid.NewGuid(), $"{OwnQuestions.SubjectSlug}/{Guid.NewGuid():n}", draft);
 }
