@@ -26,6 +26,9 @@ public sealed partial class PostForm(NavigationManager navigation)
     /// <summary>Whether a script of its own sends the form, so that forms.js leaves it alone.</summary>
     [Parameter] public bool IsSentByScript { get; set; }
 
+    /// <summary>Whether a field has <c>autofocus</c> after a refusal, so that the message doesn't take it.</summary>
+    [Parameter] public bool FocusesField { get; set; }
+
     /// <summary>What comes before the message of a refusal.</summary>
     [Parameter] public RenderFragment? Heading { get; set; }
 
