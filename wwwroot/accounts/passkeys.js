@@ -21,7 +21,7 @@ async function fill(form) {
     const publicKey = withBytes(await challenge.json());
     const credential = await navigator.credentials[form.dataset.passkey]({ publicKey });
     form.elements.credential.value = JSON.stringify(withText(credential));
-    form.submit();
+    form.requestSubmit();
   } catch (reason) {
     status.textContent = reason.name === "NotAllowedError"
       ? "No passkey was used."

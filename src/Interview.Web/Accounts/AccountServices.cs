@@ -41,6 +41,8 @@ internal static class AccountServices
             .AddDefaultTokenProviders()
             .AddTokenProvider<TotpTokenProvider>(TokenOptions.DefaultAuthenticatorProvider);
         services.AddScoped(provider => (AccountSignIn)provider.GetRequiredService<SignInManager<Account>>())
+            .AddScoped<AccountSignOut>()
+            .AddScoped<AccountPasskeys>()
             .AddScoped<Registration>()
             .AddScoped<PasswordReset>()
             .AddScoped<EmailChange>()
@@ -70,9 +72,7 @@ internal static class AccountServices
 
     public static void MapAccounts(this IEndpointRouteBuilder routes)
     {
-        routes.MapSignOut();
         routes.MapPasskeys();
-        routes.MapPasskeySetup();
         routes.MapProviders();
         RenewalEndpoint.Map(routes);
     }

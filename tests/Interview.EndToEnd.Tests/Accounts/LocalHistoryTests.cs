@@ -54,7 +54,9 @@ public sealed class LocalHistoryTests(Chromium chromium, PersonalAppProcess app)
         var posted = await page.APIRequest.PostAsync(action!, new() { Form = form, Headers = headers });
         var progress = await page.APIRequest.GetAsync("/progress", new() { Headers = headers });
 
-        Assert.Equal(404, posted.Status);
+        Assert.Equal(400, posted.Status);
         Assert.DoesNotContain(Offer[1..], await progress.TextAsync(), StringComparison.Ordinal);
+        await page.ReloadAsync();
+        await Expect(page.Locator(Offer)).ToContainTextAsync("1 answer");
     }
 }

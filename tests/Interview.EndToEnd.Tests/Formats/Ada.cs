@@ -52,12 +52,10 @@ internal sealed class Ada(Visitor visitor, AppProcess app)
     {
         await _page.GotoAsync("/account");
         await _pages.Press("Add a passkey");
-        var passkey = await _page.Locator("input[name=passkey]").GetAttributeAsync("value");
+        var passkey = await ReadRowId("remove-passkey-");
         await _page.GetByRole(AriaRole.Link, new() { Name = "Connect Forge" }).ClickAsync();
         await _pages.Press("Connect");
-        var provider = _page.Locator("form[action='/account/providers/remove'] input");
-        var site = await provider.And(_page.Locator("[name=provider]")).GetAttributeAsync("value");
-        var person = await provider.And(_page.Locator("[name=key]")).GetAttributeAsync("value");
+        var login = await ReadRowId("disconnect-");
 
         await _page.GotoAsync("/account/authenticator");
         await _pages.Press("Set up");
@@ -73,10 +71,14 @@ internal sealed class Ada(Visitor visitor, AppProcess app)
             AccountPages.Password,
             key.Replace(" ", "", StringComparison.Ordinal),
             recovery,
-            passkey!,
-            [site!, person!],
+            passkey,
+            [.. login.Split('-', 2)],
             [.. cookie.Chunk(100).Select(letters => new string(letters))]);
     }
+
+    /// <summary>Reads the ID at the end of a form's name.</summary>
+    private async Task<string> ReadRowId(string prefix) =>
+        (await _page.Locator($"[name=_handler][value^={prefix}]").InputValueAsync())[prefix.Length..];
 
     private async Task Choose()
     {

@@ -70,7 +70,7 @@ internal static class PublicPages
         "/scenarios/quorum?n=3&w=2&r=2&down=2&sloppy=on&said=both",
         "/questions/concurrency/redlock-validity",
         "/docs/operating",
-        "/account/sign-in?refused=passkey",
+        "/account/sign-in?refused=provider",
         "/account/register",
         "/account/forgot",
         "/account/reset",

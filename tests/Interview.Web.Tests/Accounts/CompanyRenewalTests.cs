@@ -107,8 +107,7 @@ public sealed class CompanyRenewalTests(CompanyRenewalTests.CompanyApp app)
         var user = await FindUser();
         Pass(37);
 
-        using var form = new FormUrlEncodedContent([]);
-        using var signedOut = await _browser.PostAsync(new Uri("/account/sign-out", UriKind.Relative), form, Cancel);
+        using var signedOut = await _browser.SubmitEarlierForm("/account", "sign-out");
 
         Assert.Equal("/", signedOut.Target());
         Assert.StartsWith("/account/sign-in", await Open("/account"), StringComparison.Ordinal);
@@ -215,7 +214,7 @@ public sealed class CompanyRenewalTests(CompanyRenewalTests.CompanyApp app)
     public async Task A_password_does_not_replace_the_provider()
     {
         using var added = await _browser.Submit("/account/password", "main form", ("password", Owner.Password));
-        using var removed = await _browser.Submit("/account", "form[action='/account/providers/remove']");
+        using var removed = await _browser.Submit("/account", "form:has([value^=disconnect])");
         Pass(25);
 
         Assert.StartsWith("/account/sign-in", await Open(Url), StringComparison.Ordinal);

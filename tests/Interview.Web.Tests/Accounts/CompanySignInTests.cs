@@ -91,7 +91,8 @@ public sealed class CompanySignInTests : IAsyncDisposable
             ("email", Email),
             ("password", Owner.Password));
 
-        Assert.Equal(Refused, response.Target());
+        Assert.Contains("sign in with your company account", await response.Text(), StringComparison.Ordinal);
+        Assert.False(await RequiringApp.IsSignedIn(owner));
         Assert.Null((await site.CreateClient().Page("/account/sign-in")).QuerySelector("main form"));
     }
 

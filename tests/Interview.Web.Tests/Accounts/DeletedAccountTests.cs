@@ -32,7 +32,7 @@ public sealed class DeletedAccountTests(SmallApp app)
         var browser = await SignInAndDelete();
         var owner = (await browser.Page("/questions/import")).QuerySelector("[name=_owner]")!.GetAttribute("value")!;
 
-        using var response = await browser.Post("/account/sign-out-everywhere", ("_owner", owner));
+        using var response = await browser.SubmitEarlierForm("/account", "sign-out-everywhere", ("_owner", owner));
 
         Assert.Equal("That didn't go through", (await response.Page()).QuerySelector("h1")?.TextContent);
     }

@@ -25,6 +25,7 @@ public sealed class MergePageTests(ProviderTests.ConnectedApp app) : IClassFixtu
         var phone = app.CreateClient();
         using var byPasskey = await device.Fills(phone, "/account/sign-in", "get");
         var account = await _browser.Page(merged.Target()!);
+        Assert.StartsWith("Your accounts are merged.", account.Read(".form-notice"), StringComparison.Ordinal);
         Assert.Contains(emails[kept], account.Body!.TextContent, StringComparison.Ordinal);
         Assert.False(await RequiringApp.IsSignedIn(browsers[1]));
         await phone.Page(runs[0]);
@@ -59,10 +60,27 @@ public sealed class MergePageTests(ProviderTests.ConnectedApp app) : IClassFixtu
         Assert.Null((await _browser.Page(Confirm)).QuerySelector("main form"));
         using var both = await _browser.SignIn(second, then: Confirm);
 
-        using var left = await _browser.Submit("/account", "form[action='/account/sign-out']");
+        using var left = await _browser.Submit("/account", "form:has([value=sign-out])");
         using var came = await _browser.SignIn(next, then: Confirm);
 
         Assert.Null((await _browser.Page(Confirm)).QuerySelector("main form"));
+    }
+
+    [Fact]
+    public async Task Confirming_too_late_merges_nothing_and_offers_to_start_over()
+    {
+        var second = await app.CreateClient().Register();
+        var first = await _browser.Register();
+        using var begun = await _browser.Submit("/account/merge", "main form");
+        using var both = await _browser.SignIn(second, then: Confirm);
+        var kept = (await _browser.Page(Confirm)).QuerySelector("[name=kept]")!.GetAttribute("value")!;
+        app.Clock.Offset += TimeSpan.FromMinutes(11);
+
+        using var late = await _browser.SubmitEarlierForm(Confirm, "merge", ("kept", kept));
+
+        Assert.Contains("That didn't go through", await late.Text(), StringComparison.Ordinal);
+        Assert.Contains("Start over", await late.Text(), StringComparison.Ordinal);
+        Assert.DoesNotContain(first, (await _browser.Page("/account")).Read("main"), StringComparison.Ordinal);
     }
 
     private async Task<HttpResponseMessage> Keep(int index)

@@ -105,10 +105,46 @@ public sealed class ProviderTests(ProviderTests.ConnectedApp app) : IClassFixtur
         var account = await _browser.Page("/account");
 
         Assert.Contains("Company", account.Body!.TextContent, StringComparison.Ordinal);
-        Assert.Null(account.QuerySelector("form[action='/account/providers/remove']"));
+        Assert.Null(account.QuerySelector("form:has([value^=disconnect])"));
         using var password = await _browser.Submit("/account/password", "main form", ("password", Owner.Password));
-        using var removed = await _browser.Submit("/account", "form[action='/account/providers/remove']");
-        Assert.Null((await _browser.Page("/account")).QuerySelector("form[action='/account/providers/remove']"));
+        using var removed = await _browser.Submit("/account", "form:has([value^=disconnect])");
+        Assert.Null((await _browser.Page("/account")).QuerySelector("form:has([value^=disconnect])"));
+    }
+
+    [Fact]
+    public async Task A_form_from_before_cannot_disconnect_the_last_way_into_an_account()
+    {
+        using var asked = await app.SignInWith(_browser, "Company", NewPerson());
+        using var made = await _browser.Submit("/account/provider", "main form");
+        using var device = new PasskeyDevice();
+        using var added = await device.Fills(_browser, "/account", "create");
+        var form = (await _browser.Page("/account")).QuerySelector("[value^=disconnect]")!.GetAttribute("value")!;
+        using var removed = await _browser.Submit("/account", "form:has([value^=remove-passkey])");
+
+        using var refused = await _browser.SubmitEarlierForm("/account", form);
+
+        Assert.Equal(HttpStatusCode.BadRequest, refused.StatusCode);
+        using var back = await app.SignInWith(app.CreateClient(), "Company", app.Provider.Person);
+        Assert.Equal("/account", back.Target());
+    }
+
+    [Theory]
+    [InlineData("form:has([value^=disconnect])")]
+    [InlineData("form:has([value^=remove-passkey])")]
+    [InlineData("form[data-passkey=create]")]
+    public async Task Changing_the_ways_into_an_account_takes_a_recent_sign_in(string form)
+    {
+        using var asked = await app.SignInWith(_browser, "Company", NewPerson());
+        using var made = await _browser.Submit("/account/provider", "main form");
+        using var device = new PasskeyDevice();
+        using var added = await device.Fills(_browser, "/account", "create");
+        app.Clock.Offset += TimeSpan.FromMinutes(16);
+
+        using var late = await _browser.Submit("/account", form);
+
+        Assert.Equal("/account/sign-in?returnUrl=/account", late.Target());
+        var account = await _browser.Page("/account");
+        Assert.Equal(2, account.QuerySelectorAll("[value^=disconnect], [value^=remove-passkey]").Length);
     }
 
     [Fact]

@@ -45,15 +45,15 @@ public sealed class RequiredFactorTests(RequiringApp app) : IClassFixture<Requir
     }
 
     [Theory]
-    [InlineData("/account/sign-out-everywhere")]
-    [InlineData("/account/passkeys/offer")]
-    [InlineData("/account/passkeys/add")]
-    [InlineData("/account/providers/remove")]
-    public async Task Until_then_no_form_of_the_account_is_taken(string address)
+    [InlineData("/account", "sign-out-everywhere")]
+    [InlineData("/account", "create-passkey")]
+    [InlineData("/account/passkeys/offer", "create-passkey")]
+    [InlineData("/account", "disconnect-Company-1")]
+    public async Task Until_then_no_form_of_the_account_is_taken(string address, string form)
     {
         await RequiringApp.Registers(_browser);
 
-        using var refused = await _browser.Post(address);
+        using var refused = await _browser.SubmitEarlierForm(address, form);
 
         Assert.Equal("/account/sign-in?returnUrl=%2Faccount", refused.Target());
     }

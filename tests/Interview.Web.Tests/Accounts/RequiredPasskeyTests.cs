@@ -69,9 +69,9 @@ public sealed class RequiredPasskeyTests(RequiringApp app) : IClassFixture<Requi
             .Select(field => (field.GetAttribute("name")!, field.GetAttribute("value")!)).ToArray();
         using var off = await _browser.Submit("/account/authenticator", "main form:has([value=off])");
 
-        using var removed = await _browser.Post("/account/passkeys/remove", fields);
+        using var removed = await _browser.Post("/account", fields);
 
-        Assert.Equal("/account", removed.Target());
+        Assert.Contains("That didn't go through", await removed.Text(), StringComparison.Ordinal);
         Assert.NotNull((await _browser.Page("/account")).QuerySelector("form[data-passkey=create]"));
         Assert.Contains(
             "before you remove your last passkey",
@@ -81,5 +81,5 @@ public sealed class RequiredPasskeyTests(RequiringApp app) : IClassFixture<Requi
 
     public void Dispose() => _device.Dispose();
 
-    private const string Remove = "form[action='/account/passkeys/remove']";
+    private const string Remove = "form:has([value^=remove-passkey])";
 }

@@ -45,10 +45,26 @@ public sealed class SignInTests(App app) : IClassFixture<App>
     [Fact]
     public async Task A_passkey_whose_challenge_is_gone_signs_nobody_in()
     {
-        using var answer = await _browser.Submit(
-            "/account/sign-in", "form[action='/account/passkeys/sign-in']", ("credential", "{}"));
+        using var answer = await _browser.Submit("/account/sign-in", "form[data-passkey]", ("credential", "{}"));
 
-        Assert.Equal("/account/sign-in?refused=passkey&returnUrl=%2Faccount", answer.Target());
+        var page = await answer.Page();
+        Assert.StartsWith("This passkey doesn't belong", page.Read("main [autofocus]"), StringComparison.Ordinal);
+        await IsSignedOut(_browser);
+    }
+
+    [Theory]
+    [InlineData("", "email")]
+    [InlineData("nobody@example.org", "password")]
+    public async Task A_refusal_keeps_the_address_and_focuses_the_field_to_correct(string email, string field)
+    {
+        using var answer = await _browser.Submit(
+            "/account/sign-in?refused=provider", "main form", ("email", email), ("password", "a wrong password"));
+
+        var page = await answer.Page();
+        var message = Assert.Single(page.QuerySelectorAll("main [role=alert]"));
+        Assert.Contains("password is wrong", message.TextContent, StringComparison.Ordinal);
+        Assert.Equal(field, Assert.Single(page.QuerySelectorAll("main [autofocus]")).GetAttribute("name"));
+        Assert.Equal(email, page.QuerySelector("[name=email]")!.GetAttribute("value"));
     }
 
     [Fact]
@@ -84,7 +100,7 @@ public sealed class SignInTests(App app) : IClassFixture<App>
     public async Task Nobody_elsewhere_can_lock_the_owner_out_of_a_browser_that_was_signed_in_before()
     {
         var email = await _browser.Register();
-        using var left = await _browser.Submit("/account", "form[action$=sign-out]");
+        using var left = await _browser.Submit("/account", "form:has([value=sign-out])");
         var stranger = app.CreateClient();
         for (var i = 0; i < 10; i++)
         {
@@ -135,7 +151,7 @@ public sealed class SignInTests(App app) : IClassFixture<App>
         using var signedIn = await other.SignIn(email);
         Assert.Equal(2, (await other.Page("/account")).QuerySelectorAll(".account-list li").Length);
 
-        using var end = await _browser.Submit("/account", "form[action$=everywhere]");
+        using var end = await _browser.Submit("/account", "form:has([value=sign-out-everywhere])");
 
         await IsSignedOut(other);
         await IsSignedOut(_browser);
@@ -148,7 +164,7 @@ public sealed class SignInTests(App app) : IClassFixture<App>
         var other = app.CreateClient();
         using var signedIn = await other.SignIn(email);
 
-        using var end = await _browser.Submit("/account", "form[action$=end]");
+        using var end = await _browser.Submit("/account", "form:has([value^=end-])");
 
         await IsSignedOut(other);
         await _browser.Page("/account");
@@ -192,16 +208,17 @@ public sealed class SignInTests(App app) : IClassFixture<App>
     }
 
     [Theory]
-    [InlineData("/account/sign-out")]
-    [InlineData("/account/sign-out-everywhere")]
-    [InlineData("/account/sign-ins/0199f4bb-0000-7000-8000-000000000000/end")]
-    [InlineData("/account/password")]
-    [InlineData("/account/email")]
-    public async Task Another_site_changes_nothing(string address)
+    [InlineData("/account", "sign-out")]
+    [InlineData("/account", "sign-out-everywhere")]
+    [InlineData("/account", "end-0199f4bb-0000-7000-8000-000000000000")]
+    [InlineData("/account/password", "password")]
+    [InlineData("/account/email", "email")]
+    public async Task Another_site_changes_nothing(string address, string form)
     {
         await _browser.Register();
 
-        using var answer = await _browser.PostFromAnotherSite(address, ("password", "another horse battery"));
+        using var answer = await _browser.PostFromAnotherSite(
+            address, ("_handler", form), ("password", "another horse battery"));
 
         Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
         await _browser.Page("/account");

@@ -34,6 +34,11 @@ public sealed class ProblemPageTests(ProblemPageTests.CuratedApp app) : IClassFi
         using var closed = await curator.Submit(List, "main form", ("closed", "on"));
         Assert.Equal(List, closed.Target());
         Assert.Equal("No open reports", (await curator.Page(List)).QuerySelector("h1")!.TextContent);
+
+        var form = page.QuerySelector("main [name=_handler]")!.GetAttribute("value")!;
+        using var reopened = await curator.SubmitEarlierForm(List, form, ("closed", "off"));
+        Assert.Equal("1 open report", (await curator.Page(reopened.Target()!)).Read("h1"));
+        using var closedAgain = await curator.SubmitEarlierForm(List, form, ("closed", "on"));
     }
 
     [Fact]
@@ -54,8 +59,8 @@ public sealed class ProblemPageTests(ProblemPageTests.CuratedApp app) : IClassFi
         {
             var page = await browser.Page(List);
             Assert.DoesNotContain("A secret typo", page.Body!.TextContent, StringComparison.Ordinal);
-            using var closed = await browser.Post($"{List}/{report.Id}", ("closed", "on"));
-            Assert.Equal(HttpStatusCode.NotFound, closed.StatusCode);
+            using var closed = await browser.SubmitEarlierForm(List, $"close-{report.Id}", ("closed", "on"));
+            Assert.Equal(HttpStatusCode.BadRequest, closed.StatusCode);
         }
 
         Assert.Contains(report, await reports.ListOpen(1, 100, cancel));

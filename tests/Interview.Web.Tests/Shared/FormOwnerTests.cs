@@ -36,7 +36,7 @@ public sealed class FormOwnerTests(App app)
         var other = await app.CreateClient().Register();
         await _browser.Register();
         var tab = await _browser.Page(NoteUrl);
-        using var signedOut = await _browser.Post("/account/sign-out");
+        using var signedOut = await _browser.SubmitEarlierForm("/account", "sign-out");
         using var signedIn = await _browser.SignIn(other);
 
         Assert.Equal(HttpStatusCode.BadRequest, await Send(tab));

@@ -54,12 +54,12 @@ internal sealed class Authenticator(
     }
 
     /// <summary>Enables two-factor authentication with this key if the code is valid.</summary>
-    /// <returns>The recovery codes, or null if the code is invalid.</returns>
-    public async Task<IReadOnlyList<string>?> Enable(Account account, AuthenticatorKey key, string code)
+    /// <returns>The recovery codes.</returns>
+    public async Task<Result<string[]>> Enable(Account account, AuthenticatorKey key, string code)
     {
         if (!codes.IsValid(key.Secret, TwoFactorCode.Normalize(code)))
         {
-            return null;
+            return new Refusal.Invalid("This code is wrong. Enter the one that the app shows now.");
         }
 
         await ((IUserAuthenticatorKeyStore<Account>)store).SetAuthenticatorKeyAsync(account, key.Secret, default);
@@ -68,25 +68,26 @@ internal sealed class Authenticator(
     }
 
     /// <summary>Generates new codes to use if the app is lost, and invalidates the old ones.</summary>
-    public async Task<IReadOnlyList<string>> GenerateRecoveryCodes(Account account)
+    public async Task<string[]> GenerateRecoveryCodes(Account account)
     {
         var recovery = await accounts.GenerateNewTwoFactorRecoveryCodesAsync(account, RecoveryCodeCount);
         await signIn.SignInWithBothFactors(account);
         return [.. recovery!];
     }
 
-    /// <summary>Goes back to password-only sign-in. Returns false if the account requires this second factor.</summary>
-    public async Task<bool> Disable(Account account)
+    /// <summary>Goes back to password-only sign-in, unless the account requires this second factor.</summary>
+    public async Task<Result<Done>> Disable(Account account)
     {
         if (await rule.IsLastFactorRequired(account, accounts))
         {
-            return false;
+            return new Refusal.Invalid(
+                "This site requires a second factor. Add a passkey before you turn the app off.");
         }
 
         await accounts.SetTwoFactorEnabledAsync(account, false);
         await accounts.ResetAuthenticatorKeyAsync(account);
         await signIn.SignInAsync(account, isPersistent: true);
-        return true;
+        return new Done();
     }
 
     private AuthenticatorKey BuildKey(Account account, string secret) =>

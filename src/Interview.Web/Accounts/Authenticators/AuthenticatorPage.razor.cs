@@ -1,4 +1,5 @@
 using Interview.Data.Accounts;
+using Interview.Web.Shared.Forms;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Accounts.Authenticators;
@@ -6,8 +7,8 @@ namespace Interview.Web.Accounts.Authenticators;
 /// <summary>The page where a signed-in user sets up or turns off an authenticator app.</summary>
 public sealed partial class AuthenticatorPage
 {
-    [SupplyParameterFromForm(Name = "code")] public string? Code { get; set; }
-    [SupplyParameterFromForm(Name = "key")] public string? Offer { get; set; }
+    [SupplyParameterFromForm(FormName = "on", Name = "key")] public string? Offer { get; set; }
+    [CascadingParameter] private HttpContext Context { get; set; } = null!;
 
     private Account _account = null!;
     private AuthenticatorKey? _key;
@@ -19,33 +20,19 @@ public sealed partial class AuthenticatorPage
         _key = Authenticator.ReadPendingKey(_account, Offer);
     }
 
-    private void BeginSetup() => _key = Authenticator.CreateKey(_account);
-
-    private async Task GenerateRecoveryCodes() => _codes = await Authenticator.GenerateRecoveryCodes(_account);
-
-    private async Task Disable()
+    private Task<Result<NextPage>> BeginSetup()
     {
-        if (await Authenticator.Disable(_account))
-        {
-            RedirectTo("/account");
-        }
-        else
-        {
-            Problem = "This site requires a second factor. Add a passkey before you turn the app off.";
-        }
+        _key = Authenticator.CreateKey(_account);
+        StateHasChanged();
+        return Task.FromResult<Result<NextPage>>(NextPage.InPlace);
     }
 
-    private async Task Enable()
+    private async Task<Result<NextPage>> GenerateRecoveryCodes()
     {
-        if (!TryCountAttempt(_account.Id.ToString()))
-        {
-            return;
-        }
-
-        _codes = await Authenticator.Enable(_account, _key!, Code ?? "");
-        if (_codes is null)
-        {
-            Problem ??= "This code is wrong. Enter the one that the app shows now.";
-        }
+        _codes = await Authenticator.GenerateRecoveryCodes(_account);
+        StateHasChanged();
+        return NextPage.InPlace;
     }
+
+    private async Task<Result<NextPage>> Disable() => (await Authenticator.Disable(_account)).ThenShow("/account");
 }

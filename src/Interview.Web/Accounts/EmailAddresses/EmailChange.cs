@@ -17,10 +17,13 @@ internal sealed class EmailChange(
     CompanySignInRule company,
     IHttpContextAccessor context)
 {
+    private static readonly Refusal UnusableLink =
+        new Refusal.Invalid("This link has expired or was already used, or the address belongs to another account.");
+
     /// <summary>
     /// Why an account can't use an email address, or null if it can. It can always confirm its current one.
     /// </summary>
-    public string? Validate(Account account, string? email)
+    public Refusal? Validate(Account account, string? email)
     {
         if (string.Equals(email, account.Email, StringComparison.OrdinalIgnoreCase))
         {
@@ -29,10 +32,11 @@ internal sealed class EmailChange(
 
         if (company.IsOn && account.Email is not null)
         {
-            return "Your email address comes from your company account. Change it there, then sign in again.";
+            return new Refusal.Invalid(
+                "Your email address comes from your company account. Change it there, then sign in again.");
         }
 
-        return signUp.Allows(email) ? null : signUp.DomainHint;
+        return !signUp.Allows(email) && signUp.DomainHint is { } hint ? new Refusal.Invalid(hint) : null;
     }
 
     /// <summary>Emails the new address, whether or not another account uses it.</summary>
@@ -43,20 +47,20 @@ internal sealed class EmailChange(
         await mails.SendConfirmationLink(account.Id, email, page);
     }
 
-    /// <summary>Changes the email address. Returns false if the link has expired or the address is taken.</summary>
-    public async Task<bool> Confirm(string? id, string? email, string? token)
+    /// <summary>Changes the email address, unless the link has expired or the address is taken.</summary>
+    public async Task<Result<Done>> Confirm(string? id, string? email, string? token)
     {
         var account = await accounts.FindByIdAsync(id ?? "");
         if (account is null || Validate(account, email) is not null)
         {
-            return false;
+            return UnusableLink;
         }
 
         var previousEmail = account.Email;
         var result = await accounts.ChangeEmailAsync(account, email ?? "", token ?? "");
         if (!result.Succeeded)
         {
-            return false;
+            return UnusableLink;
         }
 
         if (previousEmail is not null && previousEmail != email)
@@ -71,6 +75,6 @@ internal sealed class EmailChange(
             await signIn.SignInAsync(account, isPersistent: true);
         }
 
-        return true;
+        return new Done();
     }
 }

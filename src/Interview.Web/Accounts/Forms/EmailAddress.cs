@@ -10,6 +10,9 @@ internal static class EmailAddress
     /// <summary>The longest address that mail servers accept.</summary>
     public const int MaxLength = 254;
 
+    /// <summary>The refusal for a text that isn't an email address.</summary>
+    public static Refusal Invalid { get; } = new Refusal.Invalid(InvalidMessage);
+
     /// <summary>The bare email address, or null if the text isn't one.</summary>
     public static string? Parse(string? text)
     {

@@ -59,14 +59,12 @@ internal sealed class AccountMerge(
         return secondUser is null ? [] : [firstUser, secondUser];
     }
 
-    /// <summary>
-    /// Merges both accounts into the given one and signs in to it. Returns false if either sign-in has ended.
-    /// </summary>
-    public async Task<bool> MergeInto(Guid account)
+    /// <summary>Merges both accounts into the given one and signs in to it, unless a sign-in has ended.</summary>
+    public async Task<Result<Done>> MergeInto(Guid account)
     {
         if (await FindFirstPrincipal() is not { } first)
         {
-            return false;
+            return new AccountRefusal.NotSignedIn();
         }
 
         var keepsFirst = first.GetVisitorId() == account;
@@ -74,14 +72,14 @@ internal sealed class AccountMerge(
         var other = keepsFirst ? Context.User : first;
         if (kept.GetVisitorId() != account)
         {
-            return false;
+            return new Refusal.NotFound();
         }
 
         var result = await finishedDay.Merge(
             account, other.GetVisitorId(), () => merges.Merge(GetSignIn(kept), GetSignIn(other)));
         if (result is not Done)
         {
-            return false;
+            return result;
         }
 
         log.AccountsMerged(other.GetVisitorId()!.Value, account);
@@ -91,7 +89,7 @@ internal sealed class AccountMerge(
             (await accounts.FindByIdAsync(account.ToString()))!,
             isPersistent: true,
             kept.HasBothFactors() ? [SignInClaims.CreateMfaClaim()] : []);
-        return true;
+        return result;
     }
 
     private static (Guid Account, Guid SignIn) GetSignIn(ClaimsPrincipal user) =>

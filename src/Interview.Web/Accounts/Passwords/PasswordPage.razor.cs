@@ -1,7 +1,8 @@
 using Interview.Data.Accounts;
+using Interview.Web.Accounts.Forms;
 using Interview.Web.Accounts.Logging;
+using Interview.Web.Shared.Forms;
 using Microsoft.AspNetCore.Components;
-using Microsoft.AspNetCore.Identity;
 
 namespace Interview.Web.Accounts.Passwords;
 
@@ -15,40 +16,38 @@ public sealed partial class PasswordPage
 
     protected override async Task OnInitializedAsync() => _account = await Accounts.GetUserAsync(Context.User);
 
-    private async Task Submit()
+    private async Task<Result<NextPage>> Submit()
     {
         var account = _account!;
-        if (account.PasswordHash is not null && !await VerifyCurrentPassword(account))
+        if (account.PasswordHash is not null && await CheckCurrentPassword(account) is { } refusal)
         {
-            return;
+            return refusal;
         }
 
-        var result = await ChangePassword(account);
-        if (CheckResult(result))
+        var token = await Accounts.GeneratePasswordResetTokenAsync(account);
+        var result = await Accounts.ResetPasswordAsync(account, token, Password ?? "");
+        if (result.Succeeded)
         {
             await SignIn.SignInAsync(account, isPersistent: true);
-            RedirectTo("/account");
         }
+
+        return result.ToResult().ThenShow("/account");
     }
 
-    private async Task<IdentityResult> ChangePassword(Account account) => await Accounts.ResetPasswordAsync(
-        account, await Accounts.GeneratePasswordResetTokenAsync(account), Password ?? "");
-
-    private async Task<bool> VerifyCurrentPassword(Account account)
+    private async Task<Refusal?> CheckCurrentPassword(Account account)
     {
-        if (!TryCountAttempt(account.Id.ToString()))
+        if (CountAttempt(account.Id.ToString()) is { } tooMany)
         {
-            return false;
+            return tooMany;
         }
 
         if (!await Accounts.CheckPasswordAsync(account, Current ?? ""))
         {
             Logger.SignInFailed(account.Id, "password");
-            Problem = "Your current password is wrong. After ten failed attempts, wait 15 minutes.";
-            return false;
+            return new Refusal.Invalid("Your current password is wrong. After ten failed attempts, wait 15 minutes.");
         }
 
         RefundAttempt();
-        return true;
+        return null;
     }
 }

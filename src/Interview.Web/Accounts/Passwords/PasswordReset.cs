@@ -1,5 +1,6 @@
 using Interview.Data.Accounts;
 using Interview.Web.Accounts.Emails;
+using Interview.Web.Accounts.Forms;
 using Interview.Web.Accounts.SigningIn;
 using Microsoft.AspNetCore.Identity;
 
@@ -9,10 +10,8 @@ namespace Interview.Web.Accounts.Passwords;
 public sealed class PasswordReset(
     UserManager<Account> accounts, AccountEmails mails, CookieValidator cookieValidator)
 {
-    private static readonly IdentityResult LinkExpired = IdentityResult.Failed(new IdentityError
-    {
-        Description = "This link has expired or was already used. Get a new one.",
-    });
+    private static readonly Refusal LinkExpired =
+        new Refusal.Invalid("This link has expired or was already used. Get a new one.");
 
     /// <summary>Emails an address if it belongs to an account.</summary>
     internal async Task SendResetLink(string email)
@@ -40,7 +39,7 @@ public sealed class PasswordReset(
     }
 
     /// <summary>Sets the new password, ends every sign-in, and clears any lockout.</summary>
-    internal async Task<IdentityResult> SetPassword(string? id, string? token, string password)
+    internal async Task<Result<Done>> SetPassword(string? id, string? token, string password)
     {
         if (await accounts.FindByIdAsync(id ?? "") is not { } account)
         {
@@ -56,10 +55,10 @@ public sealed class PasswordReset(
         cookieValidator.Invalidate(account.Id);
         if (!result.Succeeded)
         {
-            return result;
+            return result.ToResult();
         }
 
-        return await accounts.SetLockoutEndDateAsync(account, null);
+        return (await accounts.SetLockoutEndDateAsync(account, null)).ToResult();
     }
 
     /// <summary>The URL at which an account's owner sets a new password.</summary>

@@ -1,20 +1,15 @@
-using Interview.Data.Accounts;
 using Interview.Web.Accounts.Forms;
 using Interview.Web.Accounts.SigningIn;
 using Microsoft.AspNetCore.Authentication;
-using Microsoft.AspNetCore.Identity;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Accounts.Providers;
 
-/// <summary>Endpoints that redirect to an identity provider and unlink one.</summary>
+/// <summary>The endpoint that redirects to an identity provider.</summary>
 internal static class ProviderEndpoints
 {
-    public static void MapProviders(this IEndpointRouteBuilder routes)
-    {
+    public static void MapProviders(this IEndpointRouteBuilder routes) =>
         routes.MapGet("/account/with/{provider}", Challenge);
-        routes.MapPost("/account/providers/remove", Remove).RequireAuthorization(SignInClaims.RecentSignInPolicy);
-    }
 
     /// <summary>Redirects to a provider, or logs why that failed and returns false.</summary>
     public static async Task<bool> TryChallenge(
@@ -55,22 +50,5 @@ internal static class ProviderEndpoints
         var properties = signIn.ConfigureExternalAuthenticationProperties(provider, redirectUrl);
         var isRedirected = await TryChallenge(settings, properties, failures, context);
         return isRedirected ? TypedResults.Empty : TypedResults.LocalRedirect(ProviderSchemes.RefusedUrl);
-    }
-
-    private static async Task<IResult> Remove(
-        [FromForm] string provider,
-        [FromForm] string key,
-        UserManager<Account> accounts,
-        AccountSignIn signIn,
-        HttpContext context)
-    {
-        var account = (await accounts.GetUserAsync(context.User))!;
-        if (await accounts.HasOtherSignInMethod(account))
-        {
-            await accounts.RemoveLoginAsync(account, provider, key);
-            await signIn.SignInAsync(account, isPersistent: true);
-        }
-
-        return TypedResults.LocalRedirect("/account");
     }
 }

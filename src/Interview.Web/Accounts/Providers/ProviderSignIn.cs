@@ -60,7 +60,8 @@ internal sealed class ProviderSignIn(
     }
 
     /// <summary>Signs in to the linked account. A second factor may still be required.</summary>
-    public async Task<SignInResult> SignIn(ExternalLoginInfo info)
+    /// <returns>Why the sign-in wasn't allowed, as <see cref="SignInErrors"/> names it, or null.</returns>
+    public async Task<string?> SignIn(ExternalLoginInfo info)
     {
         var result = await signIn.ExternalLoginSignInAsync(info.LoginProvider, info.ProviderKey, isPersistent: true);
         if (signIn.RefusalReason is { } reason)
@@ -74,14 +75,14 @@ internal sealed class ProviderSignIn(
             await ClearExternalCookie();
         }
 
-        return result;
+        return signIn.RefusalReason;
     }
 
     /// <summary>
     /// Creates an account for the visitor and links it to the provider. A verified email address that isn't taken is
     /// saved too, because it identifies the user to teammates.
     /// </summary>
-    public async Task<IdentityResult> Create(ExternalLoginInfo info)
+    public async Task<Result<Done>> Create(ExternalLoginInfo info)
     {
         var step = await GetStepForUnknownLogin(info);
         if (step is not (ProviderStep.Create or ProviderStep.Claimed))
@@ -95,14 +96,14 @@ internal sealed class ProviderSignIn(
         var result = await accounts.CreateAsync(account);
         if (!result.Succeeded)
         {
-            return result;
+            return result.ToResult();
         }
 
         return await Connect(account, info);
     }
 
     /// <summary>Links the external login to the signed-in account.</summary>
-    public async Task<IdentityResult> Connect(ExternalLoginInfo info)
+    public async Task<Result<Done>> Connect(ExternalLoginInfo info)
     {
         var account = (await accounts.GetUserAsync(context.HttpContext!.User))!;
         return await Connect(account, info);
@@ -136,7 +137,7 @@ internal sealed class ProviderSignIn(
         return isAllowed && isUnconfirmedClaim ? ProviderStep.Claimed : ProviderStep.Taken;
     }
 
-    private async Task<IdentityResult> Connect(Account account, ExternalLoginInfo info)
+    private async Task<Result<Done>> Connect(Account account, ExternalLoginInfo info)
     {
         var result = await accounts.AddLoginAsync(account, info);
         if (result.Succeeded)
@@ -145,7 +146,7 @@ internal sealed class ProviderSignIn(
             await ClearExternalCookie();
         }
 
-        return result;
+        return result.ToResult();
     }
 
     private Task ClearExternalCookie() => context.HttpContext!.SignOutAsync(IdentityConstants.ExternalScheme);

@@ -1,4 +1,5 @@
 using Interview.Web.Accounts.Forms;
+using Interview.Web.Shared.Forms;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Accounts.Registering;
@@ -10,42 +11,39 @@ public sealed partial class RegisterPage
     [SupplyParameterFromForm(Name = "password")] public string? Password { get; set; }
 
     private bool _isSent;
+    private bool _isPasswordError;
 
-    private bool IsPasswordError =>
-        !Outbox.IsConfigured && Problem?.Contains("password", StringComparison.OrdinalIgnoreCase) == true;
-
-    private bool IsEmailError => Problem is not null && !IsPasswordError;
+    private bool IsEmailError => IsRefused && !_isPasswordError;
 
     private bool AllowsProvider(string name) => SignUp.Providers.Contains(name, StringComparer.Ordinal);
 
-    private async Task Submit()
+    private async Task<Result<NextPage>> Submit()
     {
-        var email = EmailAddress.Parse(Email);
-        if (email is null)
+        if (EmailAddress.Parse(Email) is not { } email)
         {
-            Problem = EmailAddress.InvalidMessage;
-            return;
+            return EmailAddress.Invalid;
         }
 
         if (!SignUp.Allows(email))
         {
-            Problem = SignUp.DomainHint;
-            return;
+            return SignUp.DomainHint is { } hint ? new Refusal.Invalid(hint) : Registration.Refused;
         }
 
-        if (!TryCountAttempt(email))
+        if (CountAttempt(email) is { } tooMany)
         {
-            return;
+            return tooMany;
         }
 
-        if (Outbox.IsConfigured)
+        if (!Outbox.IsConfigured)
         {
-            await Registration.SendEmail(email, Next);
-            _isSent = true;
+            var result = await Registration.Create(email, Password ?? "", isConfirmed: false);
+            _isPasswordError = result.Refusal?.Message.Contains("password", StringComparison.OrdinalIgnoreCase) == true;
+            return result.Map(_ => Continue());
         }
-        else
-        {
-            Continue(await Registration.Create(email, Password ?? "", isConfirmed: false));
-        }
+
+        await Registration.SendEmail(email, Next);
+        _isSent = true;
+        StateHasChanged();
+        return NextPage.InPlace;
     }
 }

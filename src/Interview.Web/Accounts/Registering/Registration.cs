@@ -3,6 +3,7 @@ using Interview.Data.Accounts;
 using Interview.Data.Visitors;
 using Interview.Web.Accounts.Access;
 using Interview.Web.Accounts.Emails;
+using Interview.Web.Accounts.Forms;
 using Interview.Web.Accounts.SigningIn;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.DataProtection;
@@ -23,11 +24,9 @@ internal sealed class Registration(
     IDataProtectionProvider protection,
     IHttpContextAccessor context)
 {
-    /// <summary>The result for a user whom <c>Site:SignUp</c> doesn't allow to register.</summary>
-    public static readonly IdentityResult Refused = IdentityResult.Failed(new IdentityError
-    {
-        Description = "You can't create an account this way. Ask the people who run this site.",
-    });
+    /// <summary>The refusal for a user whom <c>Site:SignUp</c> doesn't allow to register.</summary>
+    public static readonly Refusal Refused =
+        new Refusal.Invalid("You can't create an account this way. Ask the people who run this site.");
 
     private static readonly TimeSpan LinkLifetime = TimeSpan.FromDays(1);
 
@@ -69,7 +68,7 @@ internal sealed class Registration(
     /// <summary>
     /// Creates an account that keeps the visitor's data, and signs in. A second factor may still be required.
     /// </summary>
-    public async Task<IdentityResult> Create(string email, string password, bool isConfirmed)
+    public async Task<Result<Done>> Create(string email, string password, bool isConfirmed)
     {
         if (!signUp.AllowsPasswords || !signUp.Allows(email))
         {
@@ -83,7 +82,7 @@ internal sealed class Registration(
             await signIn.SignInNewAccount(account);
         }
 
-        return result;
+        return result.ToResult();
     }
 
     /// <summary>The current visitor, or a new one if there is none or the user already has an account.</summary>

@@ -38,9 +38,9 @@ internal sealed class RenewalMiddleware(RequestDelegate next, TimedActivities ac
         {
             await StartRenewal(context);
         }
-        else if (isOverdue && IsSignOut(context.Request))
+        else if (isOverdue && await IsSignOut(context.Request))
         {
-            await SignOutEndpoints.SignOut(session.User, context);
+            await context.RequestServices.GetRequiredService<AccountSignOut>().EndCurrent(session.User);
             context.Response.Redirect("/");
         }
         else if (isOverdue)
@@ -62,9 +62,10 @@ internal sealed class RenewalMiddleware(RequestDelegate next, TimedActivities ac
         return isSignInStep || ExemptPaths.Any(area => path.StartsWithSegments(area, StringComparison.Ordinal));
     }
 
-    /// <summary>An overdue sign-in has no user for the endpoint to sign out, so it's ended here.</summary>
-    private static bool IsSignOut(HttpRequest request) =>
-        HttpMethods.IsPost(request.Method) && request.Path == SignOutEndpoints.Url;
+    /// <summary>An overdue sign-in can't open the account page to run its form, so it's ended here.</summary>
+    private static async Task<bool> IsSignOut(HttpRequest request) =>
+        HttpMethods.IsPost(request.Method) && request.Path == "/account" && request.HasFormContentType
+        && (await ReadForm(request))["_handler"] == AccountSignOut.FormName;
 
     private static bool AcceptsHtml(HttpRequest request) =>
         request.Headers.Accept.ToString().StartsWith("text/html", StringComparison.Ordinal);
@@ -88,7 +89,7 @@ internal sealed class RenewalMiddleware(RequestDelegate next, TimedActivities ac
     {
         if (context.Request.HasFormContentType && AcceptsHtml(context.Request))
         {
-            await new RefusalResult(FormRefusal, await ReadTypedText(context.Request)).ExecuteAsync(context);
+            await new RefusalResult(FormRefusal, GetTypedText(await ReadForm(context.Request))).ExecuteAsync(context);
         }
         else
         {
@@ -97,20 +98,21 @@ internal sealed class RenewalMiddleware(RequestDelegate next, TimedActivities ac
     }
 
     /// <summary>Returns the fields that look like prose, which leaves out tokens and IDs.</summary>
-    private static async Task<string> ReadTypedText(HttpRequest request)
+    private static string GetTypedText(IFormCollection form) => string.Join("\n\n", form
+        .Where(field => field.Key != DraftCleanupMiddleware.Field)
+        .Where(field => !field.Key.Contains("password", StringComparison.OrdinalIgnoreCase))
+        .SelectMany(field => field.Value.OfType<string>())
+        .Where(text => text.Any(letter => char.IsWhiteSpace(letter) || !char.IsAscii(letter))));
+
+    private static async Task<IFormCollection> ReadForm(HttpRequest request)
     {
         try
         {
-            var texts = (await request.ReadFormAsync(request.HttpContext.RequestAborted))
-                .Where(field => field.Key != DraftCleanupMiddleware.Field)
-                .Where(field => !field.Key.Contains("password", StringComparison.OrdinalIgnoreCase))
-                .SelectMany(field => field.Value.OfType<string>())
-                .Where(text => text.Any(letter => char.IsWhiteSpace(letter) || !char.IsAscii(letter)));
-            return string.Join("\n\n", texts);
+            return await request.ReadFormAsync(request.HttpContext.RequestAborted);
         }
         catch (Exception reason) when (reason is InvalidDataException or IOException)
         {
-            return ""; // The form is malformed or too large.
+            return FormCollection.Empty; // The form is malformed or too large.
         }
     }
 

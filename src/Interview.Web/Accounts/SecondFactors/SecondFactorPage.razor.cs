@@ -1,6 +1,7 @@
 using Interview.Data.Accounts;
 using Interview.Web.Accounts.Authenticators;
 using Interview.Web.Accounts.SigningIn;
+using Interview.Web.Shared.Forms;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Accounts.SecondFactors;
@@ -8,13 +9,16 @@ namespace Interview.Web.Accounts.SecondFactors;
 /// <summary>The page where a user who entered a valid password sets up the required second factor.</summary>
 public sealed partial class SecondFactorPage
 {
-    [SupplyParameterFromForm(Name = "code")] public string? Code { get; set; }
-    [SupplyParameterFromForm(Name = "key")] public string? Offer { get; set; }
+    [SupplyParameterFromForm(FormName = "on", Name = "key")] public string? Offer { get; set; }
+    [SupplyParameterFromForm(FormName = "get-passkey", Name = "credential")] public string? Credential { get; set; }
 
     private Account? _account;
     private AuthenticatorKey? _key;
     private IReadOnlyList<string>? _codes;
     private bool _hasPasskey;
+
+    /// <summary>A passkey signs in by itself, so its form also works after the ten minutes have passed.</summary>
+    private bool ShowsPasskeySignIn => _hasPasskey || Credential is not null;
 
     protected override async Task OnInitializedAsync()
     {
@@ -27,26 +31,18 @@ public sealed partial class SecondFactorPage
 
         if (Context.User.GetSignInId() is not null)
         {
-            RedirectTo(Next); // the user is already signed in
-        }
-        else if (_key is null && HttpMethods.IsPost(Context.Request.Method))
-        {
-            // Without a key, the page no longer renders the form that was posted.
-            RedirectTo(SecondFactorSetup.Page + ReturnUrlQuery);
+            Navigation.NavigateTo(Next); // The user is already signed in.
         }
     }
 
-    private async Task EnableAuthenticator()
+    private async Task<Result<NextPage>> AddPasskey(string? credential)
     {
-        if (!TryCountAttempt(_account!.Id.ToString()))
+        var result = await Passkeys.Add(_account!, credential);
+        if (result is Done)
         {
-            return;
+            await SignIn.SignInWithBothFactors(_account!);
         }
 
-        _codes = await Authenticator.Enable(_account, _key!, Code ?? "");
-        if (_codes is null)
-        {
-            Problem ??= "This code is wrong. Enter the one that the app shows now.";
-        }
+        return result.ThenShow(Next);
     }
 }

@@ -80,6 +80,9 @@ internal sealed class AccountSignIn : SignInManager<Account>
     /// <summary>Why the sign-in wasn't allowed, as <see cref="SignInErrors"/> names it; otherwise null.</summary>
     public string? RefusalReason { get; private set; }
 
+    /// <summary>The same reason as a form shows it, or null.</summary>
+    public Refusal? Refusal => SignInErrors.Describe(RefusalReason) is { } text ? new Refusal.Invalid(text) : null;
+
     /// <summary>
     /// Signs in with a password, taking the same time whether or not the account exists. The form counts failures,
     /// since a count on the account would let anyone lock its owner out.

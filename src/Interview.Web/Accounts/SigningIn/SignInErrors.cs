@@ -6,7 +6,6 @@ internal static class SignInErrors
     /// <summary>The message for the reason in the URL, or null if there is none.</summary>
     public static string? Describe(string? reason) => reason switch
     {
-        "passkey" => "This passkey doesn't belong to any account here. Sign in another way.",
         "password" => "This site now requires a second factor. Sign in again to continue.",
         "provider" => "The other site didn't confirm who you are. Try again, or sign in another way.",
         "denied" => "The other site denied the sign-in. If you didn't cancel it, ask your administrator for access.",

@@ -1,4 +1,5 @@
 using Interview.Web.Accounts.Providers;
+using Interview.Web.Shared.Forms;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Identity;
 
@@ -7,8 +8,8 @@ namespace Interview.Web.Accounts.SigningIn;
 /// <summary>The page where a user signs in with a password, a passkey, or a provider.</summary>
 public sealed partial class SignInPage
 {
-    [SupplyParameterFromForm(Name = "email")] public string? Email { get; set; }
-    [SupplyParameterFromForm(Name = "password")] public string? Password { get; set; }
+    [SupplyParameterFromForm(FormName = "sign-in", Name = "email")] public string? Email { get; set; }
+    [SupplyParameterFromForm(FormName = "sign-in", Name = "password")] public string? Password { get; set; }
     [SupplyParameterFromQuery] public string? Refused { get; set; }
 
     private ExternalLoginInfo? _loginToConnect;
@@ -21,17 +22,21 @@ public sealed partial class SignInPage
     private bool AcceptsPassword => !Company.IsOn || _loginToConnect is not null || _isMerging;
 
     /// <summary>A form that was posted must be rendered, even if the time to connect or merge has run out.</summary>
-    private bool ShowsPasswordForm => AcceptsPassword || Password is not null;
+    private bool ShowsPasswordForm => AcceptsPassword || IsRefused;
 
     private bool OffersSignUp => !IsSignedIn && _loginToConnect is null && !SignUp.IsClosed;
 
-    private bool FocusesEmail => Problem is not null && string.IsNullOrEmpty(Email);
+    /// <summary>Why a redirect has led here. A refused form shows its own message instead.</summary>
+    private string? Reason => IsRefused ? null : SignInErrors.Describe(Refused);
 
-    private bool FocusesPassword => Problem is not null && !string.IsNullOrEmpty(Email);
+    private bool NeedsCorrection => Reason is not null || Password is not null;
+
+    private bool FocusesEmail => NeedsCorrection && string.IsNullOrEmpty(Email);
+
+    private bool FocusesPassword => NeedsCorrection && !string.IsNullOrEmpty(Email);
 
     protected override async Task OnInitializedAsync()
     {
-        Problem = SignInErrors.Describe(Refused);
         _isMerging = await Merge.IsSecondSignIn(Next);
         var nextPath = Next.Split('?')[0];
         if (nextPath == ProviderSignIn.Page)
@@ -64,21 +69,21 @@ public sealed partial class SignInPage
             : "Your progress in this browser will be saved to your account.";
     }
 
-    private async Task Submit()
+    private async Task<Result<NextPage>> Submit()
     {
-        if (!TryCountAttempt(Email, Browser.FindBrowserId(Context, Email)))
+        if (CountAttempt(Email, Browser.FindBrowserId(Context, Email)) is { } tooMany)
         {
-            return;
+            return tooMany;
         }
 
         var result = await SignIn.SignInWithPassword(Email ?? "", Password ?? "");
         if (result is { Succeeded: false, RequiresTwoFactor: false, IsNotAllowed: false })
         {
-            Problem = "The email address or password is wrong. After ten failed attempts, wait 15 minutes.";
-            return;
+            return new Refusal.Invalid(
+                "The email address or password is wrong. After ten failed attempts, wait 15 minutes.");
         }
 
         RefundAttempt();
-        Continue(result);
+        return SignIn.Refusal is { } refusal ? refusal : Continue();
     }
 }

@@ -1,6 +1,5 @@
 using Interview.Web.Accounts;
 using Interview.Web.Accounts.Emails;
-using Interview.Web.Accounts.SigningIn;
 using Interview.Web.Hiring;
 using Interview.Web.Hiring.Api;
 using Interview.Web.Hiring.Assessing;
@@ -97,13 +96,11 @@ internal static class AppFeatures
         routes.MapCode();
         routes.MapOutageSafeEndpoints();
         routes.MapAccounts();
-        routes.MapHistory();
         routes.MapDataExport();
         routes.MapUsers();
         routes.MapStudy();
         routes.MapBookmarks();
         routes.MapChallenges();
-        routes.MapReportClosing();
         routes.MapExportDownload();
         routes.MapEditPreviews();
         routes.MapInterviews();

@@ -151,6 +151,22 @@ public sealed class OperatingPageTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Changing_an_announcements_end_keeps_the_message_from_another_tab()
+    {
+        var browser = await _app.OperatorsBrowser();
+        using var first = await browser.Submit(Page, Form, ("message", "First"), ("end", Tomorrow));
+        var shown = (await browser.Page(Page)).QuerySelector("[name=_shown]")!.GetAttribute("value")!;
+        using var second = await browser.Submit(Page, Form, ("message", "Second"), ("end", Tomorrow));
+        var later = TestClock.Start.AddDays(2).ToString("yyyy-MM-dd'T'HH:mm", CultureInfo.InvariantCulture);
+
+        using var saved = await browser.Submit(Page, Form, ("_shown", shown), ("message", "First"), ("end", later));
+
+        var page = await browser.Page(saved.Target()!);
+        Assert.Equal(["Second"], Texts(page, ".announcement"));
+        Assert.Equal(later, page.QuerySelector("[name=end]")!.GetAttribute("value"));
+    }
+
+    [Fact]
     public async Task Nobody_else_learns_that_there_is_such_a_page_or_announces()
     {
         var other = _app.CreateClient();

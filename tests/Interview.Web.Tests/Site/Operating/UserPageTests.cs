@@ -11,6 +11,7 @@ namespace Interview.Web.Tests.Site.Operating;
 public sealed class UserPageTests(App app) : IClassFixture<App>
 {
     private const string List = "/operating/users";
+    private const string ExportForm = "form[action$=export]";
 
     private readonly HttpClient _operator = app.CreateClient();
     private readonly HttpClient _user = app.CreateClient();
@@ -28,8 +29,8 @@ public sealed class UserPageTests(App app) : IClassFixture<App>
         using var passkey = await device.Fills(_user, "/account/sign-in", "get");
 
         Assert.DoesNotContain("blocked", await wrong.Text(), StringComparison.Ordinal);
-        Assert.Equal("/account/sign-in?refused=blocked&returnUrl=%2Faccount", right.Target());
-        Assert.Equal(right.Target(), passkey.Target());
+        Assert.Contains("This account is blocked.", await right.Text(), StringComparison.Ordinal);
+        Assert.Contains("This account is blocked.", await passkey.Text(), StringComparison.Ordinal);
         Assert.False(await RequiringApp.IsSignedIn(_user));
         using var unblocked = await Press(page, UserAction.Unblock);
         using var back = await _user.SignIn(email);
@@ -66,7 +67,7 @@ public sealed class UserPageTests(App app) : IClassFixture<App>
         var (_, page) = await Meet();
         var shown = await _operator.Page(page);
 
-        using var made = await _operator.Post($"{page}/act", ("act", "MakeOperator"));
+        using var made = await _operator.SubmitEarlierForm(page, "MakeOperator");
 
         Assert.Null(shown.QuerySelector("[value=MakeOperator]"));
         await _user.Page(List, HttpStatusCode.NotFound);
@@ -75,12 +76,12 @@ public sealed class UserPageTests(App app) : IClassFixture<App>
     [Fact]
     public async Task An_operator_ends_all_sessions_of_an_account()
     {
-        var (email, page) = await Meet();
+        var (_, page) = await Meet();
 
         using var ended = await Press(page, UserAction.SignOut);
 
         var said = (await _operator.Page(ended.Target()!)).QuerySelector("main [role=status]")!.TextContent;
-        Assert.Contains($"{email} will be signed out everywhere", said, StringComparison.Ordinal);
+        Assert.Contains("This user will be signed out everywhere", said, StringComparison.Ordinal);
         Assert.False(await RequiringApp.IsSignedIn(_user));
     }
 
@@ -90,8 +91,9 @@ public sealed class UserPageTests(App app) : IClassFixture<App>
         var (email, page) = await Meet();
         var run = await _user.StartQuiz();
 
-        using var file = await Press(page, UserAction.Export);
+        using var file = await _operator.Submit(page, ExportForm);
         using var unsure = await Press(page, UserAction.Delete);
+        Assert.StartsWith("Check the box", (await unsure.Page()).Read("[open] [role=alert]"), StringComparison.Ordinal);
         Assert.True(await RequiringApp.IsSignedIn(_user));
         using var deleted = await _operator.Submit(page, "form:has([value=Delete])", ("sure", "on"));
 
@@ -129,12 +131,19 @@ public sealed class UserPageTests(App app) : IClassFixture<App>
             await _user.Page(address, HttpStatusCode.NotFound);
         }
 
-        using var own = await _user.Post($"{page}/act", ("act", "MakeOperator"));
+        using var own = await _user.SubmitEarlierForm(page, "MakeOperator");
+        using var ownExport = await _user.Post($"{page}/export");
         app.Clock.Offset += TimeSpan.FromMinutes(16);
         using var late = await Press(page, UserAction.MakeOperator);
+        using var lateExport = await _operator.Submit(page, ExportForm);
+        using var lateDeletion = await _operator.SubmitEarlierForm(page, "Delete", ("sure", "on"));
 
         Assert.Equal(HttpStatusCode.NotFound, own.StatusCode);
-        Assert.Equal($"/account/sign-in?returnUrl={page}", late.Target());
+        Assert.Equal(HttpStatusCode.NotFound, ownExport.StatusCode);
+        Assert.All(
+            [late, lateExport, lateDeletion],
+            response => Assert.Equal($"/account/sign-in?returnUrl={page}", response.Target()));
+        Assert.True(await RequiringApp.IsSignedIn(_user));
         await _user.Page(List, HttpStatusCode.NotFound);
     }
 

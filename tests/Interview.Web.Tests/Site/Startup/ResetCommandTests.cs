@@ -45,7 +45,7 @@ public sealed partial class ResetCommandTests(SmallApp app)
 
         Assert.Equal(0, exit);
         Assert.Equal("/account", signedIn.Target());
-        Assert.StartsWith("/account/sign-in?refused=passkey", passkey.Target(), StringComparison.Ordinal);
+        Assert.Contains("This passkey doesn't belong", await passkey.Text(), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -22,24 +22,23 @@ internal sealed partial class AnnouncementEditor(
         .ToString(FieldFormat, CultureInfo.InvariantCulture);
 
     /// <summary>Replaces the current announcement.</summary>
-    /// <returns>A validation error, or null on success.</returns>
-    public async Task<string?> Set(string? text, string? end, Guid by)
+    public async Task<Result<Done>> Set(string? text, string? end, Guid by)
     {
         // In years 1 and 9999, converting a local time to UTC can overflow.
         if (!DateTime.TryParseExact(end, FieldFormat, CultureInfo.InvariantCulture, DateTimeStyles.None, out var local)
             || local.Year is 1 or 9999)
         {
-            return "Enter the date and time when it ends.";
+            return new Refusal.Invalid("Enter the date and time when it ends.");
         }
 
         var endsAt = new DateTimeOffset(local, Zone.GetUtcOffset(local));
-        var problem = await announcements.Set(new(text ?? "", endsAt));
-        if (problem is null)
+        if (await announcements.Set(new(text ?? "", endsAt)) is { } problem)
         {
-            await LogAndRefresh(by);
+            return new Refusal.Invalid(problem);
         }
 
-        return problem;
+        await LogAndRefresh(by);
+        return new Done();
     }
 
     /// <summary>Removes the current announcement.</summary>
