@@ -41,6 +41,10 @@ internal sealed class AccountPages(IPage page, AppProcess app)
         await Expect(page.GetByRole(AriaRole.Link, new() { Name = "Sign in" })).ToBeVisibleAsync();
     }
 
-    public Task Press(string button) =>
-        page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true }).ClickAsync();
+    /// <summary>Presses a button, and waits for the response. Playwright doesn't wait for a script's request.</summary>
+    public async Task Press(string button)
+    {
+        await page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true }).ClickAsync();
+        await Expect(page.Locator("#components-reconnect-modal[data-pending]")).ToHaveCountAsync(0);
+    }
 }

@@ -92,7 +92,7 @@ public sealed class CompanySignInTests : IAsyncDisposable
             ("password", Owner.Password));
 
         Assert.Contains("sign in with your company account", await response.Text(), StringComparison.Ordinal);
-        Assert.False(await RequiringApp.IsSignedIn(owner));
+        Assert.False(response.Headers.Contains("Set-Cookie"));
         Assert.Null((await site.CreateClient().Page("/account/sign-in")).QuerySelector("main form"));
     }
 
