@@ -11,12 +11,14 @@ export function scrollToTable() {
   document.getElementById("candidates")?.scrollIntoView();
 }
 
-/** @param {string} id The form's ID. @param {string} action @param {string} candidate */
-export function post(id, action, candidate) {
+/** @param {string} id The form's ID. @param {Record<string, string>} fields */
+export function post(id, fields) {
   const form = /** @type {HTMLFormElement} */ (document.getElementById(id));
-  form.action = action;
-  form.querySelector("[name=candidate]")?.remove();
-  form.append(Object.assign(document.createElement("input"), { type: "hidden", name: "candidate", value: candidate }));
+  form.action = `${location.pathname}${location.search}#invited`; // The table's filters may have changed the query.
+  for (const [name, value] of Object.entries(fields)) {
+    form.querySelector(`[name=${name}]`)?.remove();
+    form.append(Object.assign(document.createElement("input"), { type: "hidden", name, value }));
+  }
   form.requestSubmit();
 }
 

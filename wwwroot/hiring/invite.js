@@ -113,6 +113,7 @@ document.addEventListener("input", ({ target, isTrusted }) => {
   }
 }, true);
 
+// This captures the event, so that Blazor sees that it was canceled, and doesn't send the form as well.
 document.addEventListener("submit", (event) => {
   const { target: form, submitter } = event;
   if (!form.matches("[data-previews]")) {
@@ -124,7 +125,7 @@ document.addEventListener("submit", (event) => {
     event.preventDefault();
     preview(form, submitter.value);
   }
-});
+}, true);
 
 /** @param {HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement} field */
 function isChanged(field) {

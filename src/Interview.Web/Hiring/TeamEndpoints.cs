@@ -1,5 +1,4 @@
 using Interview.Web.Hiring.Interviewing;
-using Interview.Web.Hiring.Inviting;
 using Interview.Web.Hiring.Sets;
 
 namespace Interview.Web.Hiring;
@@ -11,7 +10,6 @@ internal static class TeamEndpoints
     {
         var team = routes.MapGroup("/teams/{teamId:guid}").RequireAuthorization();
         team.MapSets();
-        team.MapCandidates();
         team.MapInterviews();
         team.MapScreenControls();
         routes.MapCandidateScreens();

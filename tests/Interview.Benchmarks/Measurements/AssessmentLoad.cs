@@ -60,7 +60,8 @@ internal static class AssessmentLoad
         var waits = new List<double>();
         using var candidate = new Visitor(invitation);
         var terms = await Wait(candidate.Load(invitation.AbsolutePath, cancel), waits);
-        var page = await Wait(candidate.Submit(terms, $"{invitation.AbsolutePath}/start", [], cancel), waits);
+        var page = await Wait(
+            candidate.Submit(terms, invitation.AbsolutePath, new() { ["_handler"] = "start" }, cancel), waits);
         var attempt = await Wait(Circuit.Open(page, candidate, Pick.Event, cancel), waits);
         attempts.Add(attempt);
         await Wait(attempt.Send(Pick, cancel), waits);

@@ -185,6 +185,12 @@ public sealed class AssessmentTests(Chromium chromium, AppProcess app) : Browser
         await Page.GetByRole(AriaRole.Menuitem, new() { Name = "Withdraw" }).ClickAsync();
         await Press(Page, "Withdraw");
         await Expect(rows).ToContainTextAsync("Withdrawn");
+
+        await Press(Page, "More for Guest 52");
+        await Page.GetByRole(AriaRole.Menuitem, new() { Name = "New link" }).ClickAsync();
+        await Expect(Page.GetByLabel("Link only")).ToBeInViewportAsync();
+        await Expect(rows).ToHaveCountAsync(1);
+        await Expect(rows).Not.ToContainTextAsync("Withdrawn");
     }
 
     private static async Task<QuizPage> Start(IPage page)

@@ -170,6 +170,33 @@ public sealed class LiveInterviewTests(Chromium chromium, AppProcess app)
             "Hesitant", await Page.EvaluateAsync<string>("JSON.stringify(localStorage)"), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_refusal_opens_the_step_of_its_form_and_keeps_the_notes()
+    {
+        await StartInterview();
+        await Press("Start");
+        var notes = Page.GetByLabel("Notes", new() { Exact = true });
+        await notes.FillAsync("Hesitant");
+        await Page.GetByLabel("Go to").SelectOptionAsync("Finish");
+        await Page.Locator("#scorecard").EvaluateAsync("form => { form.noValidate = true; }");
+
+        await Press("Submit scorecard");
+
+        await Expect(Page.GetByText("Say whether you'd hire them.")).ToBeInViewportAsync();
+        await Press("Back");
+        await Expect(notes).ToHaveValueAsync("Hesitant");
+
+        await Page.GetByLabel("Go to").SelectOptionAsync("Their link");
+        await Page.GetByText("Change the panel").ClickAsync();
+        await Page.Locator("[name=panel]").UncheckAsync();
+        await Press("Save panel");
+
+        await Expect(Page.Locator(".interview-settings [role=alert]")).ToBeInViewportAsync();
+        await Press("Start");
+        await Expect(notes).ToBeVisibleAsync();
+        await Expect(notes).ToHaveValueAsync("Hesitant");
+    }
+
     private Task Press(string button) =>
         Page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true }).ClickAsync();
 

@@ -182,7 +182,7 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
         await Finish(link);
         Assert.NotNull((await owner.Browser.Page(team)).QuerySelector("a.to-do[href$='/mark']"));
         Assert.Empty(await app.Emails());
-        using var asked = await app.CreateClient().Submit(link, "form[action$='/delete']");
+        using var asked = await app.CreateClient().Submit(link, "form:has([value=request-deletion])");
 
         var email = Assert.Single(await app.Emails());
         Assert.Equal((address, "Payments: 1 candidate asked you to delete their data"), (email.Address, email.Subject));

@@ -71,6 +71,21 @@ public sealed class InviteFormTests(SmallApp app)
     }
 
     [Fact]
+    public async Task The_list_of_all_candidates_renews_a_link_in_the_test_that_its_form_names()
+    {
+        var (owner, page) = await Assessment();
+        using var invited = await owner.Sends(page, "invite", ("people", Ann));
+        var candidate = Member.FindCandidate(await owner.OpenList(page));
+        var path = page.Split('/');
+
+        using var renewed = await owner.Sends(
+            $"/teams/{path[2]}/candidates", "renew", ("candidate", candidate), ("test", path[4]));
+
+        var link = Value((await renewed.Page()).QuerySelector("#invitation-link")!);
+        await app.CreateClient().Page(new Uri(link).AbsolutePath);
+    }
+
+    [Fact]
     public async Task Candidates_come_fifty_on_a_page_and_a_change_stays_on_its_page()
     {
         var (owner, page) = await Assessment();

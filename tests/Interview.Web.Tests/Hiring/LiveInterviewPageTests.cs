@@ -156,9 +156,49 @@ public sealed class LiveInterviewPageTests(AppWithClock app) : IClassFixture<App
         Assert.DoesNotContain("Score Some Name", await Read(colleague.Browser, team), StringComparison.Ordinal);
 
         using var saved = await owner.Browser.Submit(
-            interview, "form[action$='/panel']", ("panel", $"{owner.Id}"), ("panel", $"{colleague.Id}"));
+            interview, "form:has([value=panel])", ("panel", $"{owner.Id}"), ("panel", $"{colleague.Id}"));
 
         Assert.Contains("Score Some Name", await Read(colleague.Browser, team), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_refused_change_of_the_panel_is_shown_in_its_form_on_the_first_step()
+    {
+        var owner = await Member.Register(app);
+        var interview = await Start(owner, await owner.Publishes(await owner.CreatesTeam(), Written.Id));
+
+        using var refused = await owner.Sends(interview, "panel");
+
+        var page = await refused.Page();
+        Assert.NotNull(page.QuerySelector("live-interview[first-step='0'] .interview-settings[open] [role=alert]"));
+        Assert.Empty(page.QuerySelectorAll("[name=panel][checked]"));
+    }
+
+    [Fact]
+    public async Task Only_a_member_who_has_checked_the_box_cancels_an_interview()
+    {
+        var (owner, stranger) = (await Member.Register(app), await Member.Register(app));
+        var interview = await Start(owner, await owner.Publishes(await owner.CreatesTeam(), Written.Id));
+
+        using var unsure = await owner.Sends(interview, "cancel");
+        using var foreign = await stranger.Browser.SubmitEarlierForm(interview, "cancel", ("sure", "on"));
+        Assert.DoesNotContain("was canceled", await Read(owner.Browser, interview), StringComparison.Ordinal);
+        using var canceled = await owner.Sends(interview, "cancel", ("sure", "on"));
+
+        Assert.Contains("was canceled", await Read(owner.Browser, interview), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_scorecard_for_an_interview_that_is_gone_gives_its_texts_back()
+    {
+        var owner = await Member.Register(app);
+        var interview = $"{await owner.CreatesTeam()}/interviews/{Guid.NewGuid()}";
+
+        using var refused = await owner.Browser.SubmitEarlierForm(
+            interview, "scorecard", ("Form.Notes[0]", "Hesitant"), ("Form.Summary", "Good overall"));
+
+        Assert.Equal(HttpStatusCode.NotFound, refused.StatusCode);
+        Assert.Equal("Hesitant Good overall", (await refused.Page()).Read("#typed-text"));
     }
 
     [Fact]

@@ -64,7 +64,7 @@ public sealed class TeamExerciseTests(ExerciseApp app) : IClassFixture<ExerciseA
 
         var assessment = report.QuerySelector(".crumbs a")!.GetAttribute("href")!;
         Has(await owner.Page($"{assessment}/mark"), "The code meets every requirement of the task.");
-        using var marked = await owner.Submit($"{assessment}/mark", "form[action$='/marks']", ("found", "0"));
+        using var marked = await owner.Submit($"{assessment}/mark", ".marking form", ("found", "0"));
 
         var link = (await owner.Page(assessment)).QuerySelector("td.name-cell a")!.GetAttribute("href")!;
         Has(await owner.Page(link), "1 of 1 points", "Correct");

@@ -138,7 +138,7 @@ public sealed class TeamPageTests(SmallApp app)
         var link = new Uri((await opened.Page()).QuerySelector("#public-link")!.GetAttribute("value")!).AbsolutePath;
         await app.CreateClient().Page(link);
 
-        using var closed = await owner.Browser.Submit(address, "form[action$='/close']");
+        using var closed = await owner.Browser.Submit(address, "form:has([value=close])");
 
         Assert.Equal(address, closed.Target());
         await app.CreateClient().Page(link, HttpStatusCode.NotFound);

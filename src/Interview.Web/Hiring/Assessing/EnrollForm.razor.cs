@@ -2,30 +2,30 @@ using Interview.Data.Hiring;
 using Interview.Data.Hiring.Assessing;
 using Interview.Data.Visitors;
 using Interview.Web.Accounts.Forms;
+using Interview.Web.Shared.Forms;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Hiring.Assessing;
 
 /// <summary>Signs a candidate up through the public link, and redirects to their personal link.</summary>
-public sealed partial class EnrollForm(AssessmentLinks links, VisitorAccounts visitors, NavigationManager navigation)
+public sealed partial class EnrollForm(AssessmentLinks links, VisitorAccounts visitors)
 {
-    private string? _problem;
-
     [Parameter, EditorRequired] public required string Key { get; set; }
     [Parameter, EditorRequired] public required string TeamName { get; set; }
     [SupplyParameterFromForm(FormName = "enroll", Name = "name")] private string? Name { get; set; }
     [SupplyParameterFromForm(FormName = "enroll", Name = "email")] private string? Email { get; set; }
     [CascadingParameter] private HttpContext Context { get; set; } = null!;
 
-    private async Task Enroll()
+    private async Task<Result<NextPage>> Enroll()
     {
         var result = await IssueLink();
-        _problem = Describe(result.Refusal);
-        if (_problem is null)
+        if (Describe(result.Refusal) is { } problem)
         {
-            navigation.NavigateTo(AssessmentEndpoints.GetUrl(result is string personalKey ? personalKey : Key));
+            return new Refusal.Invalid(problem);
         }
+
+        return new NextPage(AssessmentEndpoints.GetUrl(result is string personalKey ? personalKey : Key));
     }
 
     private async Task<Result<string>> IssueLink()

@@ -2,51 +2,17 @@ using Interview.Data.Hiring.Interviewing;
 using Interview.Data.Hiring.Members;
 using Interview.Web.Hiring.Reports;
 using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Hiring.Interviewing;
 
-/// <summary>The endpoints that change live interviews, and download their kits and scorecards.</summary>
+/// <summary>The endpoints that download the kits and scorecards of live interviews.</summary>
 internal static class LiveInterviewEndpoints
 {
     public static void MapInterviews(this IEndpointRouteBuilder team)
     {
-        team.MapPost("/interviews/{interview:guid}/panel", SetPanel);
-        team.MapPost("/interviews/{interview:guid}/link", ReplaceLink);
-        team.MapPost("/interviews/{interview:guid}/cancel", Cancel);
         team.MapGet("/scorecards.{format}", ExportTeam);
         team.MapGet("/sets/{set:guid}/kit.html", DownloadKit);
         team.MapGet("/sets/{set:guid}/scorecards.{format}", ExportSet);
-    }
-
-    private static async Task<IResult> SetPanel(
-        Guid teamId,
-        Guid interview,
-        [FromForm] Guid[]? panel,
-        LiveInterviewControls controls,
-        HttpContext context)
-    {
-        var result = await controls.SetPanel(context.GetMemberId(), teamId, interview, [.. panel ?? []]);
-        return result.RedirectOrNotFound(LiveInterviewText.GetUrl(teamId, interview));
-    }
-
-    private static async Task<IResult> ReplaceLink(
-        Guid teamId, Guid interview, LiveInterviewControls controls, HttpContext context)
-    {
-        var result = await controls.ReplaceLink(context.GetMemberId(), teamId, interview);
-        return result.RedirectOrNotFound(LiveInterviewText.GetUrl(teamId, interview));
-    }
-
-    private static async Task<IResult> Cancel(
-        Guid teamId, Guid interview, [FromForm] string? sure, LiveInterviewControls controls, HttpContext context)
-    {
-        if (sure != "on")
-        {
-            return TypedResults.NotFound();
-        }
-
-        var result = await controls.Cancel(context.GetMemberId(), teamId, interview);
-        return result.RedirectOrNotFound(LiveInterviewText.GetUrl(teamId, interview));
     }
 
     private static async Task<IResult> DownloadKit(

@@ -89,6 +89,10 @@ internal sealed class ScorecardForm
             new { Answers = items.Select(ToAnswer), Recommendation, Summary = FormText.NormalizeLines(Summary) });
     }
 
+    /// <summary>Returns all that was typed: the notes, and then the summary.</summary>
+    public string JoinTexts() => string.Join(
+        "\n\n", (Notes ?? []).Values.Append(Summary).Where(text => !string.IsNullOrWhiteSpace(text)));
+
     public string GetRating(int index) => Ratings?.GetValueOrDefault(index) ?? RatingLabels[^1];
 
     public bool IsChecked(int index, int point) => Found?.Contains($"{index} {point}", StringComparer.Ordinal) == true;

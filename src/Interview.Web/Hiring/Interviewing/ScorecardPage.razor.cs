@@ -1,6 +1,7 @@
 using Interview.Data.Drafts;
 using Interview.Data.Hiring.Interviewing;
 using Interview.Web.Shared.Drafts;
+using Interview.Web.Shared.Forms;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Hiring.Interviewing;
@@ -10,29 +11,35 @@ public sealed partial class ScorecardPage(Scorecards scorecards, LiveInterviewKi
 {
     private LiveInterview? _interview;
     private LiveInterviewKit? _kit;
-    private string? _error;
 
     /// <summary>The interview's ID.</summary>
     [Parameter] public Guid InterviewId { get; set; }
 
     [SupplyParameterFromForm(FormName = "scorecard")] private ScorecardForm? Form { get; set; }
 
+    [SupplyParameterFromForm(Name = "_handler")] private string? PostedForm { get; set; }
+
     [Inject] private NavigationManager Navigation { get; set; } = null!;
 
     private string Url => LiveInterviewText.GetUrl(Id, InterviewId);
+
+    private string ScorecardsUrl => $"{LiveInterviewText.GetReportUrl(Id, _interview!.Candidate)}#scorecards";
+
+    private bool IsScorecardPosted => PostedForm == "scorecard";
 
     /// <summary>
     /// Where the page opens unless its URL says: step 0 is the link, and the last one the recommendation.
     /// </summary>
     private int FirstStep => _interview!.Status switch
     {
-        _ when _error is not null => _interview.Items.Length + 1,
+        _ when IsScorecardPosted => _interview.Items.Length + 1,
+        _ when PostedForm is not null => 0,
         LiveInterviewStatus.Running or LiveInterviewStatus.Ended when HasForm => 1,
         _ => 0,
     };
 
     // Someone who was taken off the panel while writing still gets their text back.
-    private bool HasForm => _interview!.IsOnPanel || HttpMethods.IsPost(Context.Request.Method);
+    private bool HasForm => _interview!.IsOnPanel || IsScorecardPosted;
 
     /// <inheritdoc/>
     protected override async Task LoadData()
@@ -48,33 +55,26 @@ public sealed partial class ScorecardPage(Scorecards scorecards, LiveInterviewKi
         Form ??= ScorecardForm.FromScorecard(_interview.OwnScorecard, _interview.Items);
         if (_interview.Key is null && !HasForm)
         {
-            OpenCandidatePage();
+            Navigation.NavigateTo(ScorecardsUrl);
         }
     }
 
-    private async Task Submit()
+    private async Task<Result<NextPage>> Submit()
     {
         if (await MergeOtherTabs(Form!, _interview!))
         {
-            _error = "Not submitted yet: you also saved this scorecard somewhere else. It now has both versions. "
-                + "Check it, and submit it again.";
-            return;
+            return new Refusal.Invalid(
+                "Not submitted yet: you also saved this scorecard somewhere else. It now has both versions. "
+                + "Check it, and submit it again.");
         }
 
         if (Form!.ToScorecard(_interview!.Items) is not { } scorecard)
         {
-            _error = "Say whether you'd hire them.";
-            return;
+            return new Refusal.Invalid("Say whether you'd hire them.");
         }
 
         var result = await scorecards.Submit(User, Id, InterviewId, scorecard);
-        if (result is Refusal refusal)
-        {
-            _error = refusal.Message;
-            return;
-        }
-
-        OpenCandidatePage();
+        return result.ThenShow(ScorecardsUrl);
     }
 
     /// <summary>Merges in what other tabs have submitted or saved. Returns whether the form changed.</summary>
@@ -107,7 +107,4 @@ public sealed partial class ScorecardPage(Scorecards scorecards, LiveInterviewKi
         var draft = await drafts.Find(User, name);
         return draft is { Text.Length: > 0 } && draft.Number != number ? draft.Text : null;
     }
-
-    private void OpenCandidatePage() =>
-        Navigation.NavigateTo($"{LiveInterviewText.GetReportUrl(Id, _interview!.Candidate)}#scorecards");
 }

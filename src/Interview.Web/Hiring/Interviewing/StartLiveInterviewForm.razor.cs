@@ -4,6 +4,7 @@ using Interview.Data.Hiring.People;
 using Interview.Data.Hiring.Sets;
 using Interview.Questions;
 using Interview.Web.Shared.Controls;
+using Interview.Web.Shared.Forms;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Hiring.Interviewing;
@@ -18,7 +19,6 @@ public sealed partial class StartLiveInterviewForm(
 
     private IReadOnlyList<SetSummary> _sets = [];
     private IReadOnlyList<CandidateProfile> _similar = [];
-    private string? _error;
 
     /// <summary>The team.</summary>
     [Parameter, EditorRequired] public required Team Team { get; set; }
@@ -57,8 +57,6 @@ public sealed partial class StartLiveInterviewForm(
 
     [CascadingParameter] private HttpContext Context { get; set; } = null!;
 
-    [Inject] private NavigationManager Navigation { get; set; } = null!;
-
     private Guid User => Context.GetMemberId();
 
     private string Title => SetTitle is null ? "Set up an interview" : $"Set up an interview: {SetTitle}";
@@ -94,12 +92,11 @@ public sealed partial class StartLiveInterviewForm(
         }
     }
 
-    private async Task Start()
+    private async Task<Result<NextPage>> Start()
     {
         if (Candidate is null && SamePerson is null && await FindPossibleMatches() is { } doubt)
         {
-            _error = $"Nothing is saved yet: {doubt}";
-            return;
+            return new Refusal.Invalid($"Nothing is saved yet: {doubt}");
         }
 
         var request = new NewLiveInterview(PostedPanel)
@@ -113,13 +110,7 @@ public sealed partial class StartLiveInterviewForm(
         var started = ChosenSet == AboutTest
             ? await interviews.StartAboutTest(User, Team.Id, request)
             : await interviews.Start(User, Team.Id, set, request);
-        if (started is not Guid interview)
-        {
-            _error = started.Refusal?.Message;
-            return;
-        }
-
-        Navigation.NavigateTo(LiveInterviewText.GetUrl(Team.Id, interview));
+        return started.Map(interview => new NextPage(LiveInterviewText.GetUrl(Team.Id, interview)));
     }
 
     /// <summary>Loads the people whom the member may mean. Returns why, or null if there's no doubt.</summary>

@@ -3,19 +3,18 @@ using Interview.Data.Hiring.Assessing;
 using Interview.Data.Hiring.Messages;
 using Interview.Web.Shared;
 using Interview.Web.Shared.Controls;
+using Interview.Web.Shared.Forms;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Hiring.Inviting;
 
 public sealed partial class EditInvitationForm
 {
-    private const int DefaultAddedMinutes = 10;
+    private const string DefaultAddedMinutes = "10";
     private const int InvalidMinutes = -1;
 
     private Candidate? _candidate;
-    private DateTimeOffset? _unconfirmedDeadline;
     private IReadOnlyList<SavedInvitationChange>? _changes;
-    private string? _problem;
 
     [Parameter, EditorRequired] public Guid TeamId { get; set; }
     [Parameter, EditorRequired] public Guid User { get; set; }
@@ -24,17 +23,20 @@ public sealed partial class EditInvitationForm
 
     [SupplyParameterFromQuery] private string? Edit { get; set; }
     [SupplyParameterFromForm(FormName = "extra", Name = "candidate")] private string? PostedId { get; set; }
-    [SupplyParameterFromForm(FormName = "extra", Name = "minutes")] private int? Minutes { get; set; }
+    [SupplyParameterFromForm(FormName = "extra", Name = "minutes")] private string? Minutes { get; set; }
     [SupplyParameterFromForm(FormName = "extra", Name = "deadline")] private string? Deadline { get; set; }
     [SupplyParameterFromForm(FormName = "extra", Name = "added")] private string? Added { get; set; }
     [SupplyParameterFromForm(FormName = "extra", Name = EarlierDeadlineQuestion.FieldName)]
     private string? DeadlineAnswer { get; set; }
+
+    private DateTimeOffset? NewDeadline => LocalTimeInput.Parse(Deadline);
+
     /// <summary>A sent form is already at the list's URL, where a link with a fragment would only scroll.</summary>
     private string CloseUrl => ListUrl.Split('#')[0];
 
     [Inject] private Candidates Candidates { get; set; } = null!;
     [Inject] private InvitationEditor Editor { get; set; } = null!;
-    [Inject] private NavigationManager Navigation { get; set; } = null!;
+    [CascadingParameter] private HttpContext Context { get; set; } = null!;
 
     protected override async Task OnInitializedAsync()
     {
@@ -44,58 +46,55 @@ public sealed partial class EditInvitationForm
         }
     }
 
-    private async Task Save(Candidate candidate)
+    private static (string, string?)[] ListStoredValues(Candidate candidate) =>
+        [("deadline", LocalTimeInput.ToInputValue(candidate.Deadline)), ("minutes", $"{candidate.ExtraMinutes}")];
+
+    /// <summary>Only a page knows the member's time zone, so the closing time isn't in the refusal's message.</summary>
+    private static string Describe(Refusal refusal) => refusal switch
     {
-        var refusal = await Update(candidate);
-        if (_unconfirmedDeadline is not null || _changes is not null)
-        {
-            return;
-        }
+        TeamRefusal.InvalidDeadline { ClosesAt: var closesAt } =>
+            $"{refusal.Message} It closes on {TimeText.FormatDateTime(closesAt)}, "
+            + "which you can change in its settings.",
+        _ => refusal.Message,
+    };
 
-        if (refusal is null)
-        {
-            Navigation.NavigateTo(ListUrl);
-            return;
-        }
-
-        // Only a page knows the member's time zone, so the closing time isn't part of the refusal's message.
-        _problem = refusal switch
-        {
-            TeamRefusal.InvalidDeadline { ClosesAt: var closesAt } =>
-                $"{refusal.Message} It closes on {TimeText.FormatDateTime(closesAt)}, "
-                + "which you can change in its settings.",
-            _ => refusal.Message,
-        };
-    }
-
-    private async Task<Refusal?> Update(Candidate candidate)
+    private async Task<Result<NextPage>> Save(Candidate candidate)
     {
         if (Added is not null)
         {
             var extended = await Candidates.Extend(
                 User, TeamId, candidate.Id, FormText.ParseInt(Added) ?? InvalidMinutes);
-            return extended.Refusal;
+            return extended.ThenShow(ListUrl);
         }
 
+        var result = await UpdateInvitation(candidate);
+        if (result is not List<SavedInvitationChange> { Count: > 0 } changes)
+        {
+            return result.ThenShow(ListUrl);
+        }
+
+        _changes = changes;
+        StateHasChanged();
+        return NextPage.InPlace;
+    }
+
+    private async Task<Result<List<SavedInvitationChange>>> UpdateInvitation(Candidate candidate)
+    {
         var hasNewDeadline = Deadline is not null
+            && ShownValues.IsTouched(Context.Request, "deadline")
             && Deadline != LocalTimeInput.ToInputValue(candidate.Deadline)
             && DeadlineAnswer != EarlierDeadlineQuestion.Keep;
-        var deadline = hasNewDeadline ? LocalTimeInput.Parse(Deadline) : null;
+        var deadline = hasNewDeadline ? NewDeadline : null;
         if (hasNewDeadline && deadline is null)
         {
             return new TeamRefusal.InvalidDeadline(Assessment.Terms.ClosesAt);
         }
 
-        if (Minutes is null)
-        {
-            return new TeamRefusal.InvalidMinutes(Candidates.MaxExtraMinutes);
-        }
-
+        int? minutes = ShownValues.IsTouched(Context.Request, "minutes")
+            ? FormText.ParseInt(Minutes) ?? InvalidMinutes
+            : null;
         var isConfirmed = deadline is not null
             && DeadlineAnswer == EarlierDeadlineQuestion.GetConfirmation(deadline.Value);
-        var result = await Editor.UpdateInvitation(User, TeamId, candidate.Id, Minutes, deadline, isConfirmed);
-        _unconfirmedDeadline = result is TeamRefusal.ShortensDeadline ? deadline : null;
-        _changes = result is List<SavedInvitationChange> { Count: > 0 } changes ? changes : null;
-        return result.Refusal;
+        return await Editor.UpdateInvitation(User, TeamId, candidate.Id, minutes, deadline, isConfirmed);
     }
 }

@@ -6,11 +6,12 @@ using Interview.Data.Hiring.Messages;
 using Interview.Data.Hiring.People;
 using Interview.Data.Hiring.Sets;
 using Interview.Web.Shared.Drafts;
+using Interview.Web.Shared.Forms;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Hiring.Inviting;
 
-/// <summary>Handles the form's buttons. Each handler returns an error message, or null.</summary>
+/// <summary>Handles the form's buttons.</summary>
 public sealed partial class InvitePage
 {
     private const int IdempotencyKeyLength = 32;
@@ -22,7 +23,6 @@ public sealed partial class InvitePage
     private IReadOnlyList<Candidate> _losingTime = [];
     private IReadOnlyList<SavedInvitationChange>? _changes;
     private SentInvitations? _sent;
-    private string? _error;
     private string? _status;
 
     /// <summary>Whether a term under "More settings" is invalid, or differs from its default.</summary>
@@ -42,8 +42,6 @@ public sealed partial class InvitePage
     [Inject] private CandidateProfiles Profiles { get; set; } = null!;
     [Inject] private SetImports Imports { get; set; } = null!;
 
-    [Inject] private NavigationManager Navigation { get; set; } = null!;
-
     private FirstAssessment NewAssessment => new(_selection!.Draft, _terms)
     {
         SetId = _selection.SetId,
@@ -51,7 +49,7 @@ public sealed partial class InvitePage
         OpenTest = _openTest?.Id,
     };
 
-    private async Task Submit()
+    private async Task<Result<NextPage>> Submit()
     {
         _form = SentPeople ?? new();
         if (_form.Once is { Length: IdempotencyKeyLength } key)
@@ -69,19 +67,19 @@ public sealed partial class InvitePage
         _people = InviteeList.Parse(_form, _terms.Minutes);
         if (_form.Step is null)
         {
-            _error = await RunAction(termsError);
+            return await RunAction(termsError);
         }
-        else if (termsError is null && _form.Step == InviteForm.SampleStep)
+
+        _status = termsError;
+        if (termsError is null && _form.Step == InviteForm.SampleStep)
         {
             _status = await Invitations.SendSample(User, Team!, Offer, EmailPreview.GetPreviewRecipient(_people));
         }
-        else
-        {
-            _status = termsError;
-        }
+
+        return NextPage.InPlace;
     }
 
-    private async Task<string?> RunAction(string? termsError)
+    private async Task<Result<NextPage>> RunAction(string? termsError)
     {
         if (IsNew && _form.Copy is not null)
         {
@@ -90,7 +88,7 @@ public sealed partial class InvitePage
 
         if ((_selection?.Error ?? termsError) is { } error)
         {
-            return error;
+            return new Refusal.Invalid(error);
         }
 
         if (IsSettings)
@@ -105,7 +103,7 @@ public sealed partial class InvitePage
 
         if (_form.FindProblem(_people) is { } problem)
         {
-            return problem;
+            return new Refusal.Invalid(problem);
         }
 
         return await CheckNamesAndInvite(_people.People);
@@ -120,7 +118,9 @@ public sealed partial class InvitePage
         }
 
         _hasTermsToReview = _termsForm.ChangesMoreSettings(_terms);
-        _terms = IsNew ? _termsForm.ToNewTerms(_terms) : _termsForm.ToTerms(_terms);
+        _terms = IsNew
+            ? _termsForm.ToNewTerms(_terms)
+            : ShownTerms.ApplyTouched(_terms, _termsForm.ToTerms(_terms), Context.Request);
         if (IsNew && _terms.ClosesAt <= Time.GetUtcNow())
         {
             return "“Open until” has to be in the future.";
@@ -131,7 +131,7 @@ public sealed partial class InvitePage
         return error;
     }
 
-    private async Task<string?> SaveSettings(Guid assessment)
+    private async Task<Result<NextPage>> SaveSettings(Guid assessment)
     {
         var isConfirmed = DeadlineAnswer == EarlierDeadlineQuestion.GetConfirmation(_terms.ClosesAt);
         var result = await Editor.UpdateTerms(User, Id, assessment, _terms, mayShorten: isConfirmed);
@@ -145,46 +145,50 @@ public sealed partial class InvitePage
         if (DeadlineAnswer != EarlierDeadlineQuestion.Keep && losingTime.Count > 0)
         {
             _losingTime = losingTime;
-            return null;
+            return new TeamRefusal.ShortensDeadline();
         }
 
         // Close as early as their deadlines allow.
         _terms = _terms with { ClosesAt = losingTime.Select(person => person.Deadline).Append(_terms.ClosesAt).Max() };
-        return TermsForm.FindError(_terms)
-            ?? await ShowChanges(await Editor.UpdateTerms(User, Id, assessment, _terms, mayShorten: false));
+        if (TermsForm.FindError(_terms) is { } error)
+        {
+            return new Refusal.Invalid(error);
+        }
+
+        return await ShowChanges(await Editor.UpdateTerms(User, Id, assessment, _terms, mayShorten: false));
     }
 
-    private async Task<string?> ShowChanges(Result<List<SavedInvitationChange>> result)
+    private async Task<Result<NextPage>> ShowChanges(Result<List<SavedInvitationChange>> result)
     {
         if (result is not List<SavedInvitationChange> { Count: > 0 } changes)
         {
-            return RedirectOrDescribe(result.Map(_ => AssessmentUrl));
+            return result.ThenShow(AssessmentUrl);
         }
 
         _changes = changes;
-        await DraftCleanupMiddleware.Clear(Context);
-        return null;
+        return await ShowResult();
     }
 
-    private async Task<string?> CopyTemplate()
+    private async Task<Result<NextPage>> CopyTemplate()
     {
         DraftCleanupMiddleware.Keep(Context);
         var set = await Imports.Save(User, Id, _selection!.Draft);
-        return RedirectOrDescribe(set.Map(id => $"{TeamUrl}/sets/{id}"));
+        return set.Map(id => new NextPage($"{TeamUrl}/sets/{id}"));
     }
 
-    private async Task<string?> CreateWithoutInviting()
+    private async Task<Result<NextPage>> CreateWithoutInviting()
     {
         if (!string.IsNullOrWhiteSpace(_form.People))
         {
-            return "Your list wouldn't be saved. Invite these people now, or clear the list first.";
+            return new Refusal.Invalid(
+                "Your list wouldn't be saved. Invite these people now, or clear the list first.");
         }
 
         var assessment = await Assessments.PublishAndCreate(User, Id, NewAssessment);
-        return RedirectOrDescribe(assessment.Map(id => $"{TeamUrl}/assessments/{id}/invite"));
+        return assessment.Map(id => new NextPage($"{TeamUrl}/assessments/{id}/invite"));
     }
 
-    private async Task<string?> CheckNamesAndInvite(IReadOnlyList<NewCandidate> people)
+    private async Task<Result<NextPage>> CheckNamesAndInvite(IReadOnlyList<NewCandidate> people)
     {
         _nameConflicts = _form.AreColleagues ? [] : await Profiles.ListNameConflicts(User, Id, people) ?? [];
         if (_nameConflicts.Count == 0 || _form.Same == NameConflictQuestion.GetValue(_nameConflicts, isSame: false))
@@ -194,19 +198,19 @@ public sealed partial class InvitePage
 
         if (_form.Same != NameConflictQuestion.GetValue(_nameConflicts, isSame: true))
         {
-            return "Nothing sent yet: an address has two names. Answer below, and send again.";
+            return new Refusal.Invalid("Nothing sent yet: an address has two names. Answer below, and send again.");
         }
 
         var renamed = _nameConflicts.ToDictionary(one => one.Person, one => one.Person with { Name = one.KnownName });
         return await Invite([.. people.Select(person => renamed.GetValueOrDefault(person, person))]);
     }
 
-    private async Task<string?> Invite(IReadOnlyList<NewCandidate> people)
+    private async Task<Result<NextPage>> Invite(IReadOnlyList<NewCandidate> people)
     {
         var result = await SendInvitations(people);
         if (result is not InvitationAnswer answer)
         {
-            return $"Nothing was saved or sent. {result.Refusal?.Message}";
+            return new Refusal.Invalid($"Nothing was saved or sent. {result.Refusal?.Message}");
         }
 
         if (answer.Known.Count > 0)
@@ -219,17 +223,16 @@ public sealed partial class InvitePage
             // The key was already used. With a new one, the form can be sent again.
             _idempotencyKey = RandomNumberGenerator.GetHexString(IdempotencyKeyLength);
             var advice = IsNew ? "Sending it again creates a second test." : "Send it again to invite these.";
-            return answer.IsOutdated
+            return new Refusal.Invalid(answer.IsOutdated
                 ? $"You already sent this form, and one of its links no longer works. Nothing new went out. {advice}"
-                : $"You already sent this form with other people, so nothing new went out. {advice}";
+                : $"You already sent this form with other people, so nothing new went out. {advice}");
         }
 
         var offer = Offer;
         var invitations = people.Zip(
             answer.Links, (person, link) => Invitations.Compose(offer, person, link.Key, Context.Request));
         _sent = new SentInvitations(answer.Assessment, [.. invitations], answer.Emails);
-        await DraftCleanupMiddleware.Clear(Context);
-        return null;
+        return await ShowResult();
     }
 
     private Task<Result<InvitationAnswer>> SendInvitations(IReadOnlyList<NewCandidate> people)
@@ -243,7 +246,8 @@ public sealed partial class InvitePage
         return Invitations.Invite(User, Id, _assessment.Id, request);
     }
 
-    private async Task<string?> HandleAlreadyInvited(IReadOnlyList<NewCandidate> people, InvitationAnswer answer)
+    private async Task<Result<NextPage>> HandleAlreadyInvited(
+        IReadOnlyList<NewCandidate> people, InvitationAnswer answer)
     {
         if (_form.SkipsKnown)
         {
@@ -251,7 +255,7 @@ public sealed partial class InvitePage
             var others = people.Except<NewCandidate>(answer.Repeated, ReferenceEqualityComparer.Instance).ToList();
             if (others.Count == 0)
             {
-                return "Everyone on this list is already invited.";
+                return new Refusal.Invalid("Everyone on this list is already invited.");
             }
 
             return await Invite(others);
@@ -259,16 +263,14 @@ public sealed partial class InvitePage
 
         _candidates = await Candidates.ListForAssessment(User, Id, (_assessment ?? _openTest)!.Id) ?? [];
         _alreadyInvited = answer.Known;
-        return null;
+        return new Refusal.Invalid("Some of these people are already invited.");
     }
 
-    private string? RedirectOrDescribe(Result<string> result)
+    /// <summary>Replaces the form with its new links or messages, which no URL can show again.</summary>
+    private async Task<NextPage> ShowResult()
     {
-        if (result is string url)
-        {
-            Navigation.NavigateTo(url);
-        }
-
-        return result.Refusal?.Message;
+        await DraftCleanupMiddleware.Clear(Context);
+        StateHasChanged();
+        return NextPage.InPlace;
     }
 }

@@ -44,6 +44,8 @@ public sealed partial class InvitePage
 
     [Inject] private InvitationSender Invitations { get; set; } = null!;
 
+    [Inject] private NavigationManager Navigation { get; set; } = null!;
+
     [Inject] private TimeProvider Time { get; set; } = null!;
 
     private static string ClosingHint =>

@@ -60,7 +60,7 @@ internal sealed class ActionItems(
             estimate.Assessment,
             "Estimate the passing score",
             estimate.Title,
-            $"/teams/{team}/assessments/{estimate.Assessment}{EstimateEndpoints.ViewPath}")
+            $"/teams/{team}/assessments/{estimate.Assessment}{EstimateSection.ViewPath}")
         {
             Button = "Add your estimates",
         });

@@ -1,12 +1,16 @@
 using Interview.Data.Hiring.PassingScores;
 using Interview.Playback.Formatting;
 using Interview.Web.Shared;
+using Interview.Web.Shared.Forms;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Hiring.PassingScores;
 
 public sealed partial class EstimateSection
 {
+    /// <summary>Where members estimate, relative to the assessment's URL.</summary>
+    internal const string ViewPath = "/marking?view=estimates";
+
     private EstimateOverview? _estimates;
 
     /// <summary>The question's number, from 1. Defaults to the first without an estimate.</summary>
@@ -54,4 +58,10 @@ public sealed partial class EstimateSection
     }
 
     private int? GetRequestedIndex() => FormText.ParseInt(Question) - 1;
+
+    private async Task<Result<NextPage>> Discard()
+    {
+        var result = await Estimates.Withdraw(User, TeamId, AssessmentId);
+        return result.ThenShow(Address + ViewPath);
+    }
 }

@@ -1,14 +1,12 @@
 using Interview.Data.Hiring.Members;
 using Interview.Data.Hiring.Records;
-using Interview.Web.Hiring.Assessing;
 using Interview.Web.Hiring.Reports;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Hiring.Records;
 
-/// <summary>Serves a team's records and accepts candidates' demographic answers.</summary>
+/// <summary>Serves a team's records, and a candidate's own file.</summary>
 internal static class RecordEndpoints
 {
     public static void MapRecords(this IEndpointRouteBuilder routes)
@@ -18,7 +16,6 @@ internal static class RecordEndpoints
         team.MapGet("/assessments/{assessment:guid}/table.{format}", DownloadTable);
         team.MapGet("/assessments/{assessment:guid}/candidates/{candidate:guid}/report/file.html", DownloadFile);
         routes.MapGet("/assess/{key}/file.html", DownloadOwnFile);
-        routes.MapPost("/assess/{key}/groups", RecordDemographics);
     }
 
     private static async Task<IResult> DownloadLog(
@@ -67,16 +64,6 @@ internal static class RecordEndpoints
         }
 
         return ToFileResult(file, context);
-    }
-
-    private static async Task<IResult> RecordDemographics(
-        string key, [FromForm] string? gender, [FromForm] string? origin, DemographicSurveys groups)
-    {
-        var answers = new[] { (Name: nameof(gender), Group: gender), (Name: nameof(origin), Group: origin) }
-            .Where(answer => !string.IsNullOrEmpty(answer.Group))
-            .ToDictionary(answer => answer.Name, answer => answer.Group!, StringComparer.Ordinal);
-        await groups.Submit(key, answers);
-        return TypedResults.LocalRedirect($"{AssessmentEndpoints.GetUrl(key)}#groups-heading");
     }
 
     private static bool IsSupportedFormat(string format) => format is "csv" or "xlsx" or "json";

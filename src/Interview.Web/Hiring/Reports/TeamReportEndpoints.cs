@@ -1,5 +1,3 @@
-using Interview.Web.Hiring.Grading;
-using Interview.Web.Hiring.PassingScores;
 using Interview.Web.Hiring.People.Table;
 
 namespace Interview.Web.Hiring.Reports;
@@ -12,8 +10,6 @@ internal static class TeamReportEndpoints
         var assessment = routes
             .MapGroup("/teams/{teamId:guid}/assessments/{assessment:guid}").RequireAuthorization();
         assessment.MapAssessmentReports();
-        assessment.MapGrading();
-        assessment.MapEstimates();
         assessment.MapExports();
         routes.MapCandidateExport();
     }

@@ -90,11 +90,37 @@ public sealed class AssessmentPageTests(SmallApp app) : IClassFixture<SmallApp>
         await _browser.StartQuiz("first"); // from now on, this browser is known
         var before = await app.Count("sessions");
 
-        var answers = await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => _browser.Post($"{link}/start")));
+        var answers = await Task.WhenAll(
+            Enumerable.Range(0, 20).Select(_ => _browser.SubmitEarlierForm(link, "start")));
 
         Assert.All(answers, answer => Assert.Equal(link, answer.Target()));
         Assert.Equal(before + 1, await app.Count("sessions"));
         Assert.StartsWith("Question 1 of 3", Question(await _browser.Page(link)), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("start")]
+    [InlineData("move")]
+    public async Task A_second_press_leads_to_the_running_test(string form)
+    {
+        var link = await Link();
+        using var started = await _browser.Submit(link, Form);
+
+        using var again = await _browser.SubmitEarlierForm(link, form);
+
+        Assert.Equal(link, again.Target());
+        Assert.StartsWith("Question 1 of 3", Question(await _browser.Page(link)), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Extra_time_that_is_not_offered_is_refused_beside_the_start_button()
+    {
+        var link = await Link();
+
+        using var refused = await _browser.Submit(link, Form, ("extra", "999"));
+
+        Assert.Contains("The clock hasn't started", await Alert(refused), StringComparison.Ordinal);
+        Assert.Equal("60 minutes, 3 questions", Heading(await _browser.Page(link)));
     }
 
     [Fact]
@@ -183,7 +209,7 @@ public sealed class AssessmentPageTests(SmallApp app) : IClassFixture<SmallApp>
         using var started = await _browser.Submit(link, Form);
         await End(team);
 
-        using var asked = await _browser.Submit(link, $"{Form}[action$='/delete']");
+        using var asked = await _browser.Submit(link, "form:has([value=request-deletion])");
 
         Assert.StartsWith(link, asked.Target(), StringComparison.Ordinal);
         var page = await _browser.Page(link);

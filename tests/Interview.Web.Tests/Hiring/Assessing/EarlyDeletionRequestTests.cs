@@ -20,7 +20,7 @@ public sealed class EarlyDeletionRequestTests(SmallApp app)
         var invited = await team.Invite();
         var browser = app.CreateClient();
 
-        using var asked = await browser.Submit($"/assess/{invited.Key}", "form[action$='/delete']");
+        using var asked = await browser.Submit($"/assess/{invited.Key}", "form:has([value=request-deletion])");
 
         var page = await browser.Page($"/assess/{invited.Key}");
         Assert.Contains("This link stops working when", page.Body!.TextContent, StringComparison.Ordinal);

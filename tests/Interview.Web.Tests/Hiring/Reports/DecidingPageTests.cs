@@ -28,7 +28,7 @@ public sealed class DecidingPageTests(TeamApp app)
         var assessment = await team.Assesses(TeamApp.Written);
         var grading = $"{assessment}/marking";
         Assert.Equal(["One reviewer for each answer"], Texts(await team.Browser.Page(grading), "#reviewers"));
-        using var switched = await team.Browser.Submit(grading, "form[action$='/reviewers']", ("reviewers", "2"));
+        using var switched = await team.Browser.Submit(grading, "[name=reviewers]", ("reviewers", "2"));
         var report = await team.AddAttempt(assessment, "Some Name", Answer);
         await team.AddAttempt(assessment, "Some Name", Answer);
         await Mark(team.Browser, assessment, "0", "1");
@@ -153,11 +153,46 @@ public sealed class DecidingPageTests(TeamApp app)
         var comment = new string('x', 4001);
 
         using var sent = await team.Browser.Submit(
-            $"{assessment}/mark", "form[action$='/marks']", ("found", "0"), ("comment", comment));
+            $"{assessment}/mark", ".marking form", ("found", "0"), ("comment", comment));
 
         var page = await sent.Page();
         Assert.Equal(["A comment can have up to 4,000 characters."], Texts(page, "main [role=alert]"));
         Assert.Equal([comment], Texts(page, "main textarea"));
+        Assert.Equal("0", Assert.Single(page.QuerySelectorAll("[name=found][checked]")).GetAttribute("value"));
+    }
+
+    [Theory]
+    [InlineData(TeamRole.Reviewer, "This answer doesn't need another grade.")]
+    [InlineData(TeamRole.Viewer, "Your grade wasn't saved.")]
+    public async Task A_grade_that_is_late_or_not_allowed_gives_its_comment_back(TeamRole role, string message)
+    {
+        var team = await HiringTeam.Create(app);
+        var colleague = await team.Gets(role);
+        var assessment = await team.Assesses(TeamApp.Written);
+        var report = await team.AddAttempt(assessment, "Some Name", Answer);
+        var fields = ListHiddenFields(await team.Browser.Page($"{assessment}/mark"));
+        await Mark(team.Browser, assessment, "0");
+
+        using var late = await colleague.Post($"{assessment}/mark", [.. fields, ("comment", "Vague")]);
+
+        Assert.Equal([message, "Vague"], Texts(await late.Page(), "main [role=alert], main textarea"));
+        Assert.DoesNotContain("Vague", (await team.Browser.Page(report)).Read("main"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_grade_from_an_older_tab_goes_to_the_answer_that_it_showed()
+    {
+        var team = await HiringTeam.Create(app);
+        var assessment = await team.Assesses(TeamApp.Written);
+        await team.AddAttempt(assessment, "Some Name", Answer);
+        await team.AddAttempt(assessment, "Other Name", Answer);
+        var fields = ListHiddenFields(await team.Browser.Page($"{assessment}/mark"));
+        await Mark(team.Browser, assessment, "0");
+
+        using var sent = await team.Browser.Post($"{assessment}/mark", [.. fields, ("comment", "Vague")]);
+
+        Assert.Equal(["Answer 2 of 2"], Texts(await team.Browser.Page(sent.Target()!), "#answer"));
+        Assert.Equal(["Vague"], Texts(await team.Browser.Page($"{sent.Target()}&answer=1"), "main textarea"));
     }
 
     [Fact]
@@ -176,9 +211,13 @@ public sealed class DecidingPageTests(TeamApp app)
     private static async Task<IHtmlDocument> Mark(HttpClient browser, string assessment, params string[] found)
     {
         using var sent = await browser.Submit(
-            $"{assessment}/mark", "form[action$='/marks']", [.. found.Select(point => ("found", point))]);
+            $"{assessment}/mark", ".marking form", [.. found.Select(point => ("found", point))]);
         return await browser.Page(sent.Target()!);
     }
+
+    private static IEnumerable<(string, string)> ListHiddenFields(IHtmlDocument page) =>
+        page.QuerySelectorAll(".marking :is([name=_handler], [name=attempt], [name=place])")
+            .Select(field => (field.GetAttribute("name")!, field.GetAttribute("value")!));
 
     private static string[] Texts(IHtmlDocument page, string selector) =>
         [.. page.QuerySelectorAll(selector).Select(element => element.TextContent.Trim())];

@@ -68,7 +68,7 @@ public sealed class RecordPageTests(TeamApp app)
 
         await app.Services.GetRequiredService<DecisionMessages>().Send(
             team.Owner, team.Id, new(Decision.Decline, "Sorry", [candidate]), Cancel);
-        using var counted = await browser.Submit(link, "form[action$=groups]", ("gender", "Woman"), ("origin", ""));
+        using var counted = await browser.Submit(link, "form.account-form", ("gender", "Woman"), ("origin", ""));
         var file = await Get(browser, (await browser.Page(link)).QuerySelector("a[download]")!.GetAttribute("href")!);
 
         Assert.Contains("Possibly nothing.", before, StringComparison.Ordinal);

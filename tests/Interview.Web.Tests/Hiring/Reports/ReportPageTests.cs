@@ -183,7 +183,7 @@ public sealed class ReportPageTests(TeamApp app) : IClassFixture<TeamApp>
         Assert.DoesNotContain("What W+R>N guarantees", page.Body!.TextContent, StringComparison.Ordinal);
         Assert.Equal(0L, await app.Query(
             "SELECT count(*) FROM report_links WHERE key_hash = $key", ("$key", link.Split('/')[^1])));
-        using var withdrawn = await team.Browser.Submit(assessment, "form[action*='/share/']");
+        using var withdrawn = await team.Browser.Submit(assessment, "form:has([value^=revoke-])");
 
         Assert.Equal($"{assessment}#share", withdrawn.Target());
         await manager.Page(link, HttpStatusCode.NotFound);

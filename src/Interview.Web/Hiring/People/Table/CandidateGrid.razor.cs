@@ -59,8 +59,8 @@ public sealed partial class CandidateGrid(TeamStore teams, IDialogService dialog
     internal Task Tell(List<HiringStage> stages, Decision decision) => ShowDialog(stages, decision, isNew: false);
 
     /// <summary>Posts one of the page's forms about an invitation.</summary>
-    internal async Task Post(string form, string url, Guid candidate) =>
-        await (await Import()).InvokeVoidAsync("post", form, url, candidate);
+    internal async Task Post(string form, Guid test, Guid candidate) =>
+        await (await Import()).InvokeVoidAsync("post", form, new { test, candidate });
 
     /// <inheritdoc/>
     protected override async Task OnInitializedAsync()
