@@ -156,7 +156,7 @@ public sealed class DecidingPageTests(TeamApp app)
             $"{assessment}/mark", ".marking form", ("found", "0"), ("comment", comment));
 
         var page = await sent.Page();
-        Assert.Equal(["A comment can have up to 4,000 characters."], Texts(page, "main [role=alert]"));
+        Assert.Equal(["A comment can have up to 4,000 characters."], Texts(page, "main .callout[role=alert]"));
         Assert.Equal([comment], Texts(page, "main textarea"));
         Assert.Equal("0", Assert.Single(page.QuerySelectorAll("[name=found][checked]")).GetAttribute("value"));
     }

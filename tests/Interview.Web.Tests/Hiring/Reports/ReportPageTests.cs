@@ -185,7 +185,7 @@ public sealed class ReportPageTests(TeamApp app) : IClassFixture<TeamApp>
             "SELECT count(*) FROM report_links WHERE key_hash = $key", ("$key", link.Split('/')[^1])));
         using var withdrawn = await team.Browser.Submit(assessment, "form:has([value^=revoke-])");
 
-        Assert.Equal($"{assessment}#share", withdrawn.Target());
+        Assert.Equal((assessment, "#share"), (withdrawn.Target(), withdrawn.Headers.Location!.Fragment));
         await manager.Page(link, HttpStatusCode.NotFound);
     }
 
