@@ -193,6 +193,30 @@ public sealed class AssessmentTests(Chromium chromium, AppProcess app) : Browser
         await Expect(rows).Not.ToContainTextAsync("Withdrawn");
     }
 
+    [Fact]
+    public async Task A_refused_invitation_keeps_its_list_and_its_preview()
+    {
+        var team = await Team(TeamSetup.Terms);
+        await new AccountPages(Page, App) { Email = team.Email }.SignIn(HiringTeam.Password);
+        await Expect(Heading(Page)).ToHaveTextAsync("Account");
+        await Page.GotoAsync($"{team.Address}/assessments/{team.Assessment}/invite");
+        var people = Page.Locator("[name=people]");
+        await people.FillAsync("Ann <ann@example.org>");
+        await Page.Locator("#send").ClickAsync();
+        await Page.GetByRole(AriaRole.Link, new() { Name = "Invite more people" }).ClickAsync();
+        await Expect(people).ToHaveValueAsync("");
+
+        await people.FillAsync("Ann <ann@example.org>");
+        await Page.Locator("#send").ClickAsync();
+
+        await Expect(Page.GetByText("Nothing sent yet.")).ToBeInViewportAsync();
+        await Expect(people).ToHaveValueAsync("Ann <ann@example.org>");
+        await people.FillAsync("Ann <ann@example.org>\nBen <ben@example.org>");
+        await Expect(Page.Locator("[data-previewed]").GetByText("ben@example.org").First).ToBeVisibleAsync();
+        await Press(Page, "Invite only new people");
+        await Expect(Page.GetByLabel("Invitation for Ben")).ToBeVisibleAsync();
+    }
+
     private static async Task<QuizPage> Start(IPage page)
     {
         await Press(page, "Start the clock");

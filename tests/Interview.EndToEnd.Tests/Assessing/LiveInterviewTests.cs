@@ -175,7 +175,7 @@ public sealed class LiveInterviewTests(Chromium chromium, AppProcess app)
     {
         await StartInterview();
         await Press("Start");
-        var notes = Page.GetByLabel("Notes", new() { Exact = true });
+        var notes = Page.GetByRole(AriaRole.Textbox, new() { Name = "Notes", Exact = true });
         await notes.FillAsync("Hesitant");
         await Page.GetByLabel("Go to").SelectOptionAsync("Finish");
         await Page.Locator("#scorecard").EvaluateAsync("form => { form.noValidate = true; }");
