@@ -9,7 +9,6 @@ internal static class TeamReportEndpoints
     {
         var assessment = routes
             .MapGroup("/teams/{teamId:guid}/assessments/{assessment:guid}").RequireAuthorization();
-        assessment.MapAssessmentReports();
         assessment.MapExports();
         routes.MapCandidateExport();
     }
