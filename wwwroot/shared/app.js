@@ -85,8 +85,10 @@ window.isLeaving = isLeaving;
 window.importPageUpdates = () => loadScript("shared/page-updates.js").catch(() => null);
 window.addEventListener("beforeunload", () => { leftAt = performance.now(); });
 window.addEventListener("submit", ({ target, defaultPrevented }) => { // iOS has no beforeunload
-  leftAt = target.matches("[method=post]") && !defaultPrevented ? performance.now() : leftAt;
+  const leaves = !defaultPrevented || target.matches("[data-full-load]"); // forms.js sends that one, and then leaves
+  leftAt = target.matches("[method=post]") && leaves ? performance.now() : leftAt;
 });
+window.Blazor.addEventListener("enhancedload", () => { leftAt = -Infinity; }); // The form was refused.
 for (const use of ["pageshow", "click", "keydown", "input"]) {
   window.addEventListener(use, () => { leftAt = -Infinity; }, true);
 }
