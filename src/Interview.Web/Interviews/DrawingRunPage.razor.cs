@@ -66,5 +66,5 @@ public sealed partial class DrawingRunPage
     }
 
     private string GetParentUrl(MockInterview mock) =>
-        Id is { } id ? MockReportEndpoints.GetUrl(id) : DesignUrls.GetPageUrl(mock);
+        Id is { } id ? MockReportPage.GetUrl(id) : DesignUrls.GetPageUrl(mock);
 }

@@ -68,7 +68,7 @@ internal sealed class LearnerFeatures(Visitor visitor, QuestionBank bank, Cancel
         await _times.AddOnce("open Explain, and answer", async () =>
         {
             var take = await visitor.Load("/explain/replication/quorum", cancel);
-            await visitor.SubmitForm(take, "/quorum/step", [("text", "Four and two.")], cancel).Showing("Commit");
+            await visitor.SubmitForm(take, "\"step\"", [("text", "Four and two.")], cancel).Showing("Commit");
         });
 
         LivePage mock = null!;
@@ -97,9 +97,8 @@ internal sealed class LearnerFeatures(Visitor visitor, QuestionBank bank, Cancel
     }
 
     private async Task<LivePage> StartMock(string slug) =>
-        await visitor.Submit(
-            await visitor.Load($"/mock/{slug}", cancel), "/mock/start", new() { ["mock"] = slug }, cancel);
+        await visitor.SubmitForm(await visitor.Load($"/mock/{slug}", cancel), "mock-setup", [], cancel);
 
     private Task<LivePage> AskInMock(LivePage mock) =>
-        visitor.SubmitForm(mock, "/step\"", [("text", "How many users are there?")], cancel);
+        visitor.SubmitForm(mock, "\"step\"", [("text", "How many users are there?")], cancel);
 }

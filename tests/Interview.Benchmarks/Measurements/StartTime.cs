@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Runtime.CompilerServices;
 using Interview.Benchmarks.Apps;
 using Interview.Benchmarks.Circuits;
+using Interview.Benchmarks.Features;
 
 namespace Interview.Benchmarks.Measurements;
 
@@ -60,9 +61,8 @@ internal static class StartTime
     private static async Task StartMock(Visitor visitor, CancellationToken cancel)
     {
         var page = await visitor.Load("/mock/rate-limiter", cancel);
-        var room = await visitor.Submit(page, "/mock/start", new() { ["mock"] = "rate-limiter" }, cancel);
-        var question = new Dictionary<string, string> { ["version"] = "0.clarify-1.0", ["text"] = "How many users?" };
-        await visitor.Submit(room, $"{room.Address.AbsolutePath}/step", question, cancel);
+        var room = await visitor.SubmitForm(page, "mock-setup", [], cancel);
+        await visitor.SubmitForm(room, "\"step\"", [("text", "How many users?")], cancel);
     }
 
     private static async Task<double> Time(Func<Task> action)

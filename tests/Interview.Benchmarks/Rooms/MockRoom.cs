@@ -1,6 +1,7 @@
 using System.Net.ServerSentEvents;
 using System.Text.RegularExpressions;
 using Interview.Benchmarks.Circuits;
+using Interview.Benchmarks.Features;
 
 namespace Interview.Benchmarks.Rooms;
 
@@ -69,11 +70,10 @@ internal sealed partial class MockRoom : IAsyncDisposable
     private async Task Meet(CancellationToken cancel)
     {
         var door = await _interviewer.Load($"/mock/{Mock}", cancel);
-        var lobby = await _interviewer.Submit(
-            door, "/mock/start", new() { ["mock"] = Mock, ["partner"] = "interviewer" }, cancel);
+        var lobby = await _interviewer.SubmitForm(door, "mock-setup", [("partner", "interviewer")], cancel);
         var invitation = Invitation.Match(lobby.Html).Value;
         var entrance = await _candidate.Load(invitation, cancel);
-        _page = await _candidate.Submit(entrance, $"{invitation}/join", [], cancel);
+        _page = await _candidate.SubmitForm(entrance, "\"join\"", [], cancel);
         await _interviewer.Submit(lobby, $"{Address}/act", new() { ["act"] = "start" }, cancel);
         _following = Follow();
         await Say(cancel);

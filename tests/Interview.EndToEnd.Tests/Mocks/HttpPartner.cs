@@ -15,7 +15,7 @@ internal sealed class HttpPartner(Uri invitation) : IDisposable
     {
         var partner = new HttpPartner(new Uri(link));
         var entrance = await partner._visitor.Load(link, Cancel);
-        partner._room = await partner._visitor.Submit(entrance, $"{link}/join", [], Cancel);
+        partner._room = await partner._visitor.Submit(entrance, link, new() { ["_handler"] = "join" }, Cancel);
         await partner.Act("start");
         return partner;
     }

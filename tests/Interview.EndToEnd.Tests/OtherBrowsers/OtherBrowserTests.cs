@@ -249,7 +249,7 @@ public abstract class OtherBrowserTests(DrivenBrowser browser, AppProcess app)
     {
         await Open(RoomPage.SetupUrl);
         await browser.Click(".mock-setup label", "With a friend");
-        await browser.Click("form[action='/mock/start'] button", "Start");
+        await browser.Click("form.mock-setup button", "Start");
         await browser.Until("customElements.get('mock-room') && document.readyState === 'complete'");
         var partner = await HttpPartner.Join(await browser.Evaluate("document.querySelector('#invite').value"));
         await browser.Until("document.querySelector('.say textarea')");

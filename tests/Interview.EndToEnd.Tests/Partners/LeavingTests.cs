@@ -14,7 +14,7 @@ public sealed class LeavingTests(Chromium chromium, AppWithPartners app) : IClas
         await ivy.Press("Start now");
 
         // The server records Jo's agreement and notifies his old page before the response arrives.
-        await PressSlowly(jo, "Start now", "**/agree", async () =>
+        await PressSlowly(jo, "Start now", "**/partners/*", async () =>
         {
             await jo.Page.WaitForResponseAsync("**/pulse");
             await jo.Page.WaitForResponseAsync("**/pulse");

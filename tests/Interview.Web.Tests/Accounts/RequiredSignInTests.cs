@@ -75,7 +75,7 @@ public sealed class RequiredSignInTests(RequiredSignInTests.PrivateApp app)
         var (host, partner) = (app.CreateClient(), app.CreateClient());
         await host.Register();
         using var room = await host.Submit(
-            "/mock/url-shortener", "form[action='/mock/start']", ("partner", "candidate"));
+            "/mock/url-shortener", "form.mock-setup", ("partner", "candidate"));
 
         using var joined = await partner.Submit(await host.Invitation(room.Target()!), "main form");
 
@@ -89,7 +89,7 @@ public sealed class RequiredSignInTests(RequiredSignInTests.PrivateApp app)
         var (host, partner) = (app.CreateClient(), app.CreateClient());
         await host.Register();
         using var room = await host.Submit(
-            "/mock/url-shortener", "form[action='/mock/start']", ("partner", "interviewer"));
+            "/mock/url-shortener", "form.mock-setup", ("partner", "interviewer"));
         using var joined = await partner.Submit(await host.Invitation(room.Target()!), "main form");
         await partner.Page(joined.Target()!);
 

@@ -46,6 +46,37 @@ public sealed class PartnerPageTests
     }
 
     [Fact]
+    public async Task The_profile_keeps_what_another_tab_changed_in_fields_that_were_not_touched()
+    {
+        await using var app = new AppWithPartners();
+        var ana = await Seeker(app, "Ana", "UTC", 18);
+        var shown = (await ana.Page(Home)).QuerySelector(".partner-profile [name=_shown]")!.GetAttribute("value")!;
+        (string, string)[] untouched = [("level", "Senior"), ("spoken", "English"), ("adult", "on")];
+        using var other =
+            await ana.Submit(Home, ".partner-profile", [("name", "Ana"), ("turns", "Interviewer"), .. untouched]);
+
+        using var saved = await ana.SubmitEarlierForm(
+            Home, "profile", [("_shown", shown), ("name", "Anna"), ("turns", "Both"), .. untouched]);
+
+        var page = await ana.Page(saved.Target()!);
+        Assert.Equal("Anna", page.QuerySelector(".partner-profile [name=name]")!.GetAttribute("value"));
+        Assert.Equal("Interviewer only", page.Read("[name=turns] [selected]"));
+    }
+
+    [Fact]
+    public async Task Replacing_the_calendars_url_says_so_and_ends_the_old_one()
+    {
+        await using var app = new AppWithPartners();
+        var ana = await Seeker(app, "Ana", "UTC", 18);
+        var old = new Uri((await ana.Page(Home)).GetElementById("calendar-address")!.GetAttribute("value")!);
+
+        using var replaced = await ana.Submit(Home, "#calendar form");
+
+        Assert.Equal("The calendar URL is replaced.", (await ana.Page(replaced.Target()!)).Read(".form-notice"));
+        await ana.Page(old.AbsolutePath, HttpStatusCode.NotFound);
+    }
+
+    [Fact]
     public async Task Where_it_is_off_the_page_leads_to_a_mock_with_a_friend()
     {
         await using var app = new App();
@@ -125,7 +156,7 @@ public sealed class PartnerPageTests
         await Agree(ana, ben, match);
 
         var page = await ana.Page(match);
-        using var pasted = await ana.Post($"{match}/change", ("what", "link"), ("value", "https://calls.example/a"));
+        using var pasted = await ana.SubmitEarlierForm(match, "link", ("value", "https://calls.example/a"));
 
         Assert.Contains(words, page.GetElementById("call")!.TextContent, StringComparison.Ordinal);
         Assert.Equal(canPaste, page.QuerySelector(".paste") is not null);
@@ -149,8 +180,10 @@ public sealed class PartnerPageTests
 
         async Task AssertRefused(string link, string message)
         {
-            using var pasted = await ana.Post($"{match}/change", ("what", "link"), ("value", link));
-            Assert.Contains(message, (await ana.Page(pasted.Target()!)).Body!.TextContent, StringComparison.Ordinal);
+            using var pasted = await ana.SubmitEarlierForm(match, "link", ("value", link));
+            var page = await pasted.Page();
+            Assert.Equal(message, page.Read(".paste [role=alert]"));
+            Assert.Equal(link, page.QuerySelector(".paste [name=value]")!.GetAttribute("value"));
         }
     }
 
@@ -167,17 +200,15 @@ public sealed class PartnerPageTests
         using var zone = await ana.Submit(Home, "#week", ("zone", "Mars/Olympus"), ("act", "99999999999 Senior"));
         using var hours =
             await eve.Submit(Home, "#week", ("hours", "9999-12-31T23"), ("hours", "0001-01-01T00"), ("hours", "x"));
-        using var moved = await ana.Post($"{match}/change", ("what", "time"), ("value", "-1"));
-        using var left = await eve.Post($"{match}/leave");
+        using var moved = await ana.SubmitEarlierForm(match, "time", ("value", "-1"));
+        using var left = await eve.SubmitEarlierForm(match, "leave");
 
         Assert.Contains("without digits or links", await named.Text(), StringComparison.Ordinal);
-        Assert.Contains(
-            "recognize your time zone", (await ana.Page(zone.Target()!)).Body!.TextContent, StringComparison.Ordinal);
+        Assert.Contains("recognize your time zone", await zone.Text(), StringComparison.Ordinal);
         Assert.Equal(2, (await ana.Page(Home)).QuerySelectorAll("[name=hours][checked]").Length);
         Assert.Empty((await eve.Page(Home)).QuerySelectorAll("[name=hours][checked]"));
-        Assert.Contains(
-            "no longer open", (await ana.Page(moved.Target()!)).Body!.TextContent, StringComparison.Ordinal);
-        Assert.NotNull((await ana.Page(match)).QuerySelector("form[action$=agree]"));
+        Assert.Contains("no longer open", await moved.Text(), StringComparison.Ordinal);
+        Assert.NotNull((await ana.Page(match)).QuerySelector("form:has([value=agree])"));
         foreach (var address in new[] { match, $"{match}/feedback", $"{match}/report", "/operating/reports" })
         {
             await eve.Page(address, HttpStatusCode.NotFound);
@@ -201,8 +232,8 @@ public sealed class PartnerPageTests
 
     private static async Task Agree(HttpClient one, HttpClient other, string match)
     {
-        using var first = await one.Submit(match, "form[action$=agree]");
-        using var second = await other.Submit(match, "form[action$=agree]");
+        using var first = await one.Submit(match, "form:has([value=agree])");
+        using var second = await other.Submit(match, "form:has([value=agree])");
     }
 
     /// <summary>Creates a user who's available for two hours tomorrow.</summary>

@@ -91,6 +91,24 @@ public sealed class TimedExerciseTests(ExerciseApp app) : IClassFixture<Exercise
     }
 
     [Theory]
+    [InlineData("/code")]
+    [InlineData("/code/counter")]
+    public async Task A_past_time_is_refused_in_the_open_dialog_and_the_editor_keeps_its_code(string address)
+    {
+        var code = (await _candidate.Page(address)).QuerySelector("[name=code]")?.TextContent;
+
+        using var refused = await _candidate.Submit(
+            address, "#timed form", ("partner", "candidate"), ("minutes", "45"), ("when", "2001-01-01T18:00"));
+
+        var page = await refused.Page();
+        Has(page, "#timed[open] [role=alert]", "That time is in the past.");
+        Assert.Equal(
+            ["45", "candidate", "2001-01-01T18:00"],
+            page.QuerySelectorAll("#timed [checked], #timed [name=when]").Select(field => field.GetAttribute("value")));
+        Assert.Equal(code, page.QuerySelector("[name=code]")?.TextContent);
+    }
+
+    [Theory]
     [InlineData("say", " ", "Write your code first.")]
     [InlineData("say", CodeSamples.Broken, "That's the code of your last attempt. Change it first.")]
     [InlineData("next", CodeSamples.Holds, "This timed exercise doesn't accept any more attempts.")]
@@ -113,8 +131,8 @@ public sealed class TimedExerciseTests(ExerciseApp app) : IClassFixture<Exercise
         await Run(room, CodeSamples.Stuck);
         await Act(_partner, room, "end");
 
-        using var shared = await _candidate.Post($"{room}/share", ("shared", "on"));
-        using var swapped = await _partner.Post($"{room}/swap");
+        using var shared = await _candidate.Submit($"{room}/report", "#share form", ("shared", "on"));
+        using var swapped = await _partner.Submit($"{room}/report", "next-turn form");
 
         var link = (await _candidate.Page($"{room}/report")).QuerySelector("#report-address")!.GetAttribute("value")!;
         Has(await app.CreateClient().Page(new Uri(link).AbsolutePath), "main", "Attempt 1: Stuck", "waits for");

@@ -96,15 +96,6 @@ async function updateCopyField() {
   }
 }
 
-/** A refusal is shown once. Left in the URL, it would come back with the browser's Back button. */
-function forgetRefusal() {
-  const url = new URL(location.href);
-  if (url.searchParams.has("refusal") && !url.searchParams.has("text")) {
-    url.searchParams.delete("refusal");
-    history.replaceState(history.state, "", url);
-  }
-}
-
 /** <step-start> comes with each screen. It runs after the question screen has placed the focus. */
 class StepStart extends HTMLElement {
   connectedCallback() {
@@ -113,7 +104,6 @@ class StepStart extends HTMLElement {
       findAll("estimate-field [name=text]").forEach(showResult);
       showSavedBoard();
       startSpokenStep();
-      forgetRefusal();
       if (news.length > 0) {
         find("[data-announcer]")?.replaceChildren(news.map(({ innerText }) => innerText).join(" "));
         news[0].scrollIntoView({ block: "nearest" });

@@ -5,6 +5,7 @@ using Interview.Mocks.Ai;
 using Interview.Mocks.Prompts;
 using Interview.Mocks.Solo;
 using Interview.Web.Shared.Configuration;
+using Interview.Web.Shared.Forms;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Components;
 
@@ -12,11 +13,7 @@ namespace Interview.Web.Interviews.Ai;
 
 /// <summary>Connects a learner's own model, and tries it. It contacts no server that they haven't chosen.</summary>
 public sealed partial class AiSettingsPanel(
-    ChosenModels chosen,
-    VisitorAccounts visitors,
-    IConfiguration configuration,
-    NavigationManager navigation,
-    TimeProvider time)
+    ChosenModels chosen, VisitorAccounts visitors, IConfiguration configuration, TimeProvider time)
 {
     public const string Url = "/settings#ai";
 
@@ -28,6 +25,8 @@ public sealed partial class AiSettingsPanel(
     private bool _canChoose;
     private ChosenModel? _chosen;
     private ImmutableArray<string> _names = [];
+
+    /// <summary>Why the provider's list or the trial failed.</summary>
     private string? _problem;
 
     [Inject] private AiModels Models { get; set; } = null!;
@@ -80,38 +79,39 @@ public sealed partial class AiSettingsPanel(
         _chosen = _canChoose && Context.User.GetVisitorId() is { } user ? await chosen.Find(user) : null;
     }
 
-    private async Task Submit()
+    private async Task<Result<NextPage>> Submit()
     {
         if (!_canChoose)
         {
-            if (Act == "try" && Models.IsOwner(Context))
-            {
-                await Try();
-            }
-
-            return;
+            return Act == "try" && Models.IsOwner(Context) ? await ShowOutcome(Try()) : new NextPage(Url);
         }
 
         var user = await Context.EnsureVisitor(visitors);
         switch (Act)
         {
             case "connect":
-                await Connect(user);
-                break;
+                return await Connect(user);
             case "list" when _chosen is not null:
-                await List();
-                break;
+                return await ShowOutcome(List());
             case "choose" or "try" when _chosen is not null:
-                await Choose(user);
-                break;
+                return await Choose(user);
             case "disconnect":
                 await chosen.Disconnect(user);
-                navigation.NavigateTo(Url);
-                break;
+                return new NextPage(Url);
+            default:
+                return new Refusal.Invalid("No provider is connected anymore. Connect one first.");
         }
     }
 
-    private async Task Connect(Guid user)
+    /// <summary>What a provider answers isn't stored, so only this response can show it.</summary>
+    private async Task<NextPage> ShowOutcome(Task request)
+    {
+        await request;
+        StateHasChanged();
+        return NextPage.InPlace;
+    }
+
+    private async Task<Result<NextPage>> Connect(Guid user)
     {
         var text = string.IsNullOrEmpty(Provider) ? Address?.Trim() : Provider;
 
@@ -120,21 +120,24 @@ public sealed partial class AiSettingsPanel(
         if (text?.Length > MaxLength || !Uri.TryCreate(text, UriKind.Absolute, out var address)
             || !AiSettings.HasAllowedScheme(address, configuration.IsEnabled("Interviewer:AllowHttp")))
         {
-            _problem = "Enter an address that starts with https://, or with http:// for this computer.";
+            return new Refusal.Invalid(
+                "Enter an address that starts with https://, or with http:// for this computer.");
         }
-        else if (address is not { UserInfo: "", Query: "", Fragment: "" })
+
+        if (address is not { UserInfo: "", Query: "", Fragment: "" })
         {
-            _problem = "Enter the address without a password or a query. A key goes into its own field.";
+            return new Refusal.Invalid(
+                "Enter the address without a password or a query. A key goes into its own field.");
         }
-        else if (key.Length > MaxLength || !AiSettings.IsHeaderSafe(key))
+
+        if (key.Length > MaxLength || !AiSettings.IsHeaderSafe(key))
         {
-            _problem = "That isn't an API key: it has a space or a special character, or it's too long.";
+            return new Refusal.Invalid(
+                "That isn't an API key: it has a space or a special character, or it's too long.");
         }
-        else
-        {
-            await chosen.Connect(user, address, key.Length == 0 ? null : key);
-            navigation.NavigateTo(Url);
-        }
+
+        await chosen.Connect(user, address, key.Length == 0 ? null : key);
+        return new NextPage(Url);
     }
 
     private async Task List()
@@ -146,23 +149,21 @@ public sealed partial class AiSettingsPanel(
         }
     }
 
-    private async Task Choose(Guid user)
+    private async Task<Result<NextPage>> Choose(Guid user)
     {
         if (Model?.Trim() is not { Length: > 0 and <= MaxNameLength } name || name.Any(char.IsControl))
         {
-            _problem = "Enter a model's name.";
-            return;
+            return new Refusal.Invalid("Enter a model's name.");
         }
 
         await chosen.Choose(user, name);
         if (Act != "try")
         {
-            navigation.NavigateTo(Url);
-            return;
+            return new NextPage(Url);
         }
 
         await Load();
-        await Try();
+        return await ShowOutcome(Try());
     }
 
     private async Task Try()

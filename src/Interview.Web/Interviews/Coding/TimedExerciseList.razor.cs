@@ -46,7 +46,7 @@ public sealed partial class TimedExerciseList
     }
 
     private static string GetUrl(MockSummary session) =>
-        session.IsEnded ? MockReportEndpoints.GetUrl(session.Id) : RoomEndpoints.GetUrl(session.Id);
+        session.IsEnded ? MockReportPage.GetUrl(session.Id) : RoomEndpoints.GetUrl(session.Id);
 
     private static string GetTitle(MockSummary session, CodeQuestion exercise) =>
         session.IsStarted || session.Role == MockRole.Interviewer ? exercise.Title : TimedExercise.Label;

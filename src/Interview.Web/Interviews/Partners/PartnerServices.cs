@@ -24,7 +24,7 @@ internal static class PartnerServices
 
     public static void MapPartners(this IEndpointRouteBuilder routes)
     {
-        routes.MapPartnerSearch();
+        routes.MapPartnerQueue();
         routes.MapMatches();
         routes.MapPartnerCalendar();
     }

@@ -67,7 +67,7 @@ internal static class RoomCommandEndpoints
             return $"{MatchEndpoints.GetUrl(match)}/feedback";
         }
 
-        return MockReportEndpoints.GetUrl(session.Id);
+        return MockReportPage.GetUrl(session.Id);
     }
 
     /// <summary>The handler for any of the room's buttons, or null if there's no such button.</summary>

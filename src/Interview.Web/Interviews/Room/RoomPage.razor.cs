@@ -62,7 +62,7 @@ public sealed partial class RoomPage
 
         if (_session.FrozenReport is not null)
         {
-            Navigation.NavigateTo(MockReportEndpoints.GetUrl(Id));
+            Navigation.NavigateTo(MockReportPage.GetUrl(Id));
             return;
         }
 
@@ -70,7 +70,7 @@ public sealed partial class RoomPage
         _state = MockState.Of(Bank, _session, _documents);
         _mock = _state?.Mock;
         _times = MockTimes.Compute(_session, Time.GetUtcNow());
-        if (_session.Match is { } match)
+        if (_session is { HasSteps: false, Match: { } match })
         {
             _match = await Matches.Find(user!.Value, match);
         }

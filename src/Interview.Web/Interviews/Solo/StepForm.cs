@@ -2,41 +2,27 @@ using Interview.Mocks.Designs;
 using Interview.Mocks.Solo;
 using Interview.Web.Library.Speaking;
 using Interview.Web.Shared;
-using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Interviews.Solo;
 
-/// <summary>The data that a step's button posts. <see cref="StepCommand"/> describes the fields.</summary>
-internal sealed class StepForm
+/// <summary>The form that a step's button posts. <see cref="StepCommand"/> describes the fields.</summary>
+internal static class StepForm
 {
-    [FromForm]
-    public string? Act { get; init; }
+    public const string Name = "step";
 
-    [FromForm]
-    public string? Version { get; init; }
-
-    [FromForm]
-    public string? Intent { get; init; }
-
-    [FromForm]
-    public string? Seconds { get; init; }
-
-    /// <summary>For what can't be bound: repeated text fields, and fields named after a drawing's boxes.</summary>
-    public required IFormCollection Form { get; init; }
-
-    public StepCommand ToCommand()
+    public static StepCommand Read(IFormCollection form)
     {
-        var drawingFields = Form.Where(field => field.Key.StartsWith(DrawingFields.Prefix, StringComparison.Ordinal));
-        var action = FormText.ParseEnum<StepAction>(Act, ignoreCase: true) ?? StepAction.Answer;
-        return new StepCommand(action, Version ?? "")
+        var drawingFields = form.Where(field => field.Key.StartsWith(DrawingFields.Prefix, StringComparison.Ordinal));
+        var action = FormText.ParseEnum<StepAction>(form["act"], ignoreCase: true) ?? StepAction.Answer;
+        return new StepCommand(action, form["version"].ToString())
         {
-            Texts = [.. Form["text"].Select(FormText.NormalizeLines)],
-            Options = [.. Form["option"].Select(FormText.ParseInt).OfType<int>()],
-            OtherWay = [.. Form[CheckRow.OtherWayName].Select(FormText.ParseInt).OfType<int>()],
-            Pointed = [.. Form["pointed"].OfType<string>()],
-            Intent = Intent,
+            Texts = [.. form["text"].Select(FormText.NormalizeLines)],
+            Options = [.. form["option"].Select(FormText.ParseInt).OfType<int>()],
+            OtherWay = [.. form[CheckRow.OtherWayName].Select(FormText.ParseInt).OfType<int>()],
+            Pointed = [.. form["pointed"].OfType<string>()],
+            Intent = form["intent"],
             DrawingFields = [.. drawingFields.Select(field => KeyValuePair.Create(field.Key, field.Value[^1] ?? ""))],
-            Seconds = FormText.ParseInt(Seconds) ?? 0,
+            Seconds = FormText.ParseInt(form["seconds"]) ?? 0,
         };
     }
 }

@@ -38,7 +38,7 @@ public sealed partial class StepScreen
 
     private Guid SessionId => State.MockState.Session.Id;
 
-    private string ActionUrl => SoloEndpoints.GetActionUrl(SessionId) + (Line is null ? "" : "?line=yes");
+    private string ActionUrl => SoloUrls.Get(SessionId, isInLine: Line is not null);
 
     private string QuestionKey => $"{State.Step.Id} {Heading}";
 
@@ -68,5 +68,5 @@ public sealed partial class StepScreen
         State.Step.Kind == StepKind.Prediction && State.Solo.Steps.Any(other => other.Step == Fix && other.IsTried);
 
     private string NextUrl =>
-        OpensFix ? SoloEndpoints.GetStepUrl(SessionId, Fix) : MockReportEndpoints.GetUrl(SessionId);
+        OpensFix ? SoloUrls.GetStepUrl(SessionId, Fix) : MockReportPage.GetUrl(SessionId);
 }

@@ -7,6 +7,7 @@ using Interview.Questions;
 using Interview.Questions.Kinds.Code;
 using Interview.Web.Library.Code.Judging;
 using Interview.Web.Library.Questions;
+using Interview.Web.Shared.Forms;
 using Interview.Web.Shared.Scheduling;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Components;
@@ -76,7 +77,8 @@ public sealed partial class ExercisePage
     protected override async Task OnInitializedAsync()
     {
         _exercise = Bank.FindExercise(Name);
-        if (_exercise is null || HttpMethods.IsPost(Context.Request.Method))
+        var isJudging = HttpMethods.IsPost(Context.Request.Method) && !Context.Request.IsPostOf(TimedExerciseDialog.Id);
+        if (_exercise is null || isJudging)
         {
             return;
         }

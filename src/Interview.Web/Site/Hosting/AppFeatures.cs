@@ -5,9 +5,9 @@ using Interview.Web.Hiring.Api;
 using Interview.Web.Hiring.Assessing;
 using Interview.Web.Hiring.Records;
 using Interview.Web.Hiring.Reports;
+using Interview.Web.Interviews;
 using Interview.Web.Interviews.Ai;
 using Interview.Web.Interviews.Partners;
-using Interview.Web.Interviews.Report;
 using Interview.Web.Interviews.Room;
 using Interview.Web.Interviews.Speech;
 using Interview.Web.Library.Answering;
@@ -56,14 +56,13 @@ internal static class AppFeatures
         services
             .AddToday()
             .AddPerBank<TakeLoader>()
-            .AddPerBank<ExplainEndpoints>()
             .AddScenarios()
             .AddPractice()
             .AddCode()
             .AddQuestionImportExport(configuration)
             .AddTeams(configuration)
             .AddTeamApi()
-            .AddMockReports()
+            .AddMocks()
             .AddPartners(configuration)
             .AddAiInterviewer(configuration)
             .AddSpeech(configuration)
@@ -138,7 +137,6 @@ internal static class AppFeatures
     {
         routes.MapMocks();
         routes.MapMockCalendar();
-        routes.MapMockReports();
         routes.MapDocumentVersions();
         routes.MapSpeech();
         AiEndpoints.Map(routes);

@@ -11,8 +11,8 @@ internal static class ExplainUrls
     /// <summary>The page of one take.</summary>
     public static string Get(string topic, Guid take) => $"{Get(topic)}?take={take}";
 
-    public static string GetActionUrl(Take take) =>
-        take.Id is { } id ? $"{Get(take.Topic)}/step?take={id}" : $"{Get(take.Topic)}/step";
+    /// <summary>The page of a take, which has no ID until its first step is stored.</summary>
+    public static string Get(Take take) => take.Id is { } id ? Get(take.Topic, id) : Get(take.Topic);
 
     public static string GetReplyUrl(Take take) => $"{Get(take.Topic)}/reply?take={take.Id}";
 

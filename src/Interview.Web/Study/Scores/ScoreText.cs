@@ -133,7 +133,7 @@ internal sealed class ScoreText(QuestionBank bank, DailyPlan day)
         { Sitting: { EndedAt: null } running } => $"/quiz/{running.Quiz}/{running.Id}",
         { Sitting: { } ended } => SessionLinks.GetResultUrl(ended.Quiz, ended.Id),
         { Kind: ScoreKind.Mock, IsUnfinished: true } => RoomEndpoints.GetUrl(Guid.Parse(row.Id)),
-        { Kind: ScoreKind.Mock } => MockReportEndpoints.GetUrl(Guid.Parse(row.Id)),
+        { Kind: ScoreKind.Mock } => MockReportPage.GetUrl(Guid.Parse(row.Id)),
         { Kind: ScoreKind.Explain, Id: not "" } => row.Id,
         { Kind: ScoreKind.Challenge } => $"/scenarios/{row.Id.Split('/')[1]}",
         { Kind: ScoreKind.Code } => FindQuestionUrl(row.Id),

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using AngleSharp.Html.Dom;
 using Interview.Architecture.Tests;
+using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Interviews.Solo;
 using Microsoft.AspNetCore.Mvc.Testing;
@@ -109,7 +110,7 @@ public sealed class HeardAnswerTests : IAsyncDisposable
                 .Select(field => (field.GetAttribute("name")!, field.GetAttribute("value")!));
             var url = form.GetAttribute("action")!;
             using var response = await _browser.Post(url, [("act", act), .. hidden, .. fields]);
-            return await _browser.Page(response.Headers.Location!.ToString());
+            return await _browser.Page(response.Target()!);
         }
     }
 

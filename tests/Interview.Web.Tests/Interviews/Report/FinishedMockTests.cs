@@ -119,7 +119,7 @@ public sealed class FinishedMockTests : IAsyncDisposable
     [Fact]
     public async Task A_coding_mock_keeps_its_exercise_and_its_final_code()
     {
-        using var started = await _browser.Post("/mock/code/start");
+        using var started = await _browser.Submit("/code", "#timed form");
         var room = started.Target()!;
         await Post($"{room}/papers/Code", ("text", "in_time = 1"));
         await Post($"{room}/act", ("act", "end"));

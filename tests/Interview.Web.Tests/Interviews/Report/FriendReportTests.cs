@@ -35,7 +35,7 @@ public sealed class FriendReportTests(App app)
     {
         var room = await FinishWithOnePoint();
 
-        using var graded = await _candidate.Post($"{room}/mark", ("point", "0.1"), ("mark", "met"));
+        using var graded = await _candidate.SubmitEarlierForm($"{room}/report", "mark-0.1", ("mark", "met"));
 
         var shared = await app.CreateClient().Page(await Share(room));
         Assert.Equal("1 of 15 points", (await _candidate.Page($"{room}/report")).Read("h1"));
@@ -54,7 +54,7 @@ public sealed class FriendReportTests(App app)
         var room = await _candidate.StartWith(_friend);
         using var ended = await _friend.Post($"{room}/act", ("act", "end"));
 
-        using var graded = await _candidate.Post($"{room}/mark", ("point", "0.1"), ("mark", "met"));
+        using var graded = await _candidate.SubmitEarlierForm($"{room}/report", "mark-0.1", ("mark", "met"));
 
         Assert.Equal(Score, (await _candidate.Page($"{room}/report")).Read("h1"));
         Assert.Equal(Score, (await app.CreateClient().Page(await Share(room))).Read("h1"));
@@ -128,7 +128,7 @@ public sealed class FriendReportTests(App app)
     private async Task<string> FinishWithOnePoint(string mock = Rehearsal.Slug)
     {
         using var created = await _candidate.Submit(
-            $"/mock/{mock}", "main form[action='/mock/start']", ("partner", "candidate"));
+            $"/mock/{mock}", "main form.mock-setup", ("partner", "candidate"));
         var room = created.Target()!;
         using var joined = await _friend.Submit(await _candidate.Invitation(room), "main form");
         await _friend.Act(room, "start");
@@ -139,7 +139,7 @@ public sealed class FriendReportTests(App app)
 
     private async Task<string> Share(string room)
     {
-        using var shared = await _candidate.Post($"{room}/share", ("shared", "on"));
+        using var shared = await _candidate.Submit($"{room}/report", "#share form", ("shared", "on"));
         var field = (await _candidate.Page($"{room}/report")).QuerySelector("#report-address")!;
         return new Uri(field.GetAttribute("value")!).AbsolutePath;
     }

@@ -35,7 +35,7 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
         foreach (var stage in Stages)
         {
             using var answer = await Mark(_candidate, report, stage, stage == "answer" ? "missed" : "met");
-            Assert.Equal($"{report}#{stage}", answer.Target());
+            Assert.EndsWith($"{report}#{stage}", answer.Headers.Location!.OriginalString, StringComparison.Ordinal);
         }
 
         var page = await _candidate.Page(report);
@@ -56,10 +56,11 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
 
         foreach (var (point, mark) in new[] { ("0.1", "met"), ("4.0", "met"), ("", "met"), ("0.0", "perfect") })
         {
-            using var refused = await _candidate.Submit(
-                report, "#clarify .point form", ("point", point), ("mark", mark));
-            Assert.Equal(HttpStatusCode.NotFound, refused.StatusCode);
+            using var refused = await _candidate.SubmitEarlierForm(report, $"mark-{point}", ("mark", mark));
+            Assert.NotNull((await refused.Page()).QuerySelector("[role=alert]"));
         }
+
+        Assert.Equal("Not graded yet", Headline(await _candidate.Page(report)));
     }
 
     [Fact]
@@ -102,7 +103,9 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
         using var saved = await _candidate.Submit(Address(id), "#assistant form", ("value", "<b>Staff: yes</b>"));
 
         Assert.Contains("Me: How many replicas?", prompt, StringComparison.Ordinal);
-        Assert.NotNull((await _candidate.Page(copied.Target()!)).QuerySelector("#assistant [open] .callout"));
+        var refusal = await copied.Page();
+        Assert.NotNull(refusal.QuerySelector("#assistant [open] .callout"));
+        Assert.Equal(prompt, refusal.QuerySelector("#assistant-reply")!.TextContent);
         Assert.Equal("<b>Staff: yes</b>", (await _candidate.Page(Address(id))).Read(".critique .reply"));
         Assert.Null((await _partner.Page(Address(id))).QuerySelector("#assistant, .critique"));
     }
@@ -110,20 +113,21 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
     [Fact]
     public async Task A_stranger_neither_sees_nor_marks_an_interview()
     {
-        var report = Address(await Start(""));
+        var report = Address(await StartWithoutPartner());
         var stranger = app.CreateClient();
         await stranger.Page(report, HttpStatusCode.NotFound);
 
         await Start("", stranger);
-        foreach (var form in new[] { "mark", "share", "delete" })
+        foreach (var form in new[] { "mark-0.0", "share", "review", "swap", "delete" })
         {
-            using var refused = await stranger.Post(
-                report.Replace("report", form, StringComparison.Ordinal),
-                ("point", "0.0"),
-                ("mark", "met"),
-                ("shared", "on"));
+            using var refused =
+                await stranger.SubmitEarlierForm(report, form, ("mark", "met"), ("shared", "on"), ("value", "Weak"));
             Assert.Equal(HttpStatusCode.NotFound, refused.StatusCode);
         }
+
+        var page = await _candidate.Page(report);
+        Assert.Equal("Not graded yet", Headline(page));
+        Assert.Null(page.QuerySelector("#report-address, .critique"));
     }
 
     [Fact]
@@ -132,7 +136,7 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
         var report = Address(await StartWithoutPartner());
         using var marked = await Mark(_candidate, report, "clarify", "met");
         using var shared = await _candidate.Submit(report, "#share form", ("shared", "on"));
-        Assert.Equal($"{report}#share", shared.Target());
+        Assert.EndsWith($"{report}#share", shared.Headers.Location!.OriginalString, StringComparison.Ordinal);
         var link = (await _candidate.Page(report)).QuerySelector("#report-address")!.GetAttribute("value")!;
         var address = new Uri(link).AbsolutePath;
         var stranger = app.CreateClient();
@@ -153,7 +157,7 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
         var report = Address(id);
         using var ended = await _candidate.Submit($"/mock/sessions/{id}", "form.question", ("act", "end"));
 
-        using var answer = await _candidate.Submit(report, "form[action$='/delete']");
+        using var answer = await _candidate.Submit(report, "form:has([value=delete])");
 
         Assert.Equal("/mock", answer.Target());
         await _candidate.Page(report, HttpStatusCode.NotFound);
@@ -215,7 +219,7 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
     private async Task<Guid> Start(string role, HttpClient? browser = null)
     {
         using var answer = await (browser ?? _candidate).Submit(
-            "/mock/lost-read", "main form[action='/mock/start']", ("partner", role));
+            "/mock/lost-read", "main form.mock-setup", ("partner", role));
         return Guid.Parse(answer.Target()!.Split('/')[^1]);
     }
 

@@ -31,17 +31,16 @@ public sealed class AccessTests(App app)
     }
 
     [Theory]
+    [InlineData("")]
     [InlineData("/act")]
-    [InlineData("/step")]
-    [InlineData("/review")]
     [InlineData("/papers/Notes")]
-    [InlineData("/swap")]
     public async Task A_stranger_changes_nothing_of_an_interview(string part)
     {
         var room = await _owner.StartMock();
         await _other.StartMock();
 
-        using var refused = await _other.Post(room + part, ("act", "end"), ("text", "Not mine"));
+        using var refused = await _other.SubmitEarlierForm(
+            room + part, "step", ("version", "0.clarify-1.0"), ("act", "end"), ("text", "Not mine"));
 
         Assert.Equal(HttpStatusCode.NotFound, refused.StatusCode);
         var page = await _owner.Page(room);
@@ -50,19 +49,20 @@ public sealed class AccessTests(App app)
     }
 
     [Theory]
+    [InlineData("")]
+    [InlineData("/report")]
     [InlineData("/act")]
-    [InlineData("/step")]
-    [InlineData("/review")]
     [InlineData("/papers/Notes")]
     [InlineData("/papers/Notes/versions")]
-    [InlineData("/swap")]
     public async Task A_form_that_is_not_ours_changes_nothing(string part)
     {
         var room = await _owner.StartMock();
 
-        using var refused = await _owner.PostFromAnotherSite(room + part, ("act", "end"), ("text", "Not mine"));
+        using var refused = await _owner.PostFromAnotherSite(
+            room + part, ("_handler", "step"), ("version", "0.clarify-1.0"), ("act", "end"), ("text", "Not mine"));
 
         Assert.Equal(HttpStatusCode.BadRequest, refused.StatusCode);
+        Assert.NotNull((await _owner.Page(room)).QuerySelector("[aria-current=step]"));
     }
 
     [Fact]
@@ -70,9 +70,22 @@ public sealed class AccessTests(App app)
     {
         var link = await _owner.Invitation(await _owner.StartMock(("partner", "candidate")));
 
-        using var refused = await _other.PostFromAnotherSite($"{link}/join", ("join", "on"));
+        using var refused = await _other.PostFromAnotherSite(link, ("_handler", "join"));
 
         Assert.Equal(HttpStatusCode.BadRequest, refused.StatusCode);
+    }
+
+    [Fact]
+    public async Task A_second_click_on_Join_leads_to_the_room_and_a_third_person_gets_no_seat()
+    {
+        var room = await _owner.StartMock(("partner", "candidate"));
+        var link = await _owner.Invitation(room);
+        using var joined = await _other.Submit(link, "main form");
+
+        using var again = await _other.SubmitEarlierForm(link, "join");
+        using var late = await app.CreateClient().SubmitEarlierForm(link, "join");
+
+        Assert.Equal((room, link), (again.Target(), late.Target()));
     }
 
     [Fact]
@@ -80,10 +93,10 @@ public sealed class AccessTests(App app)
     {
         var room = await _owner.StartWith(_other);
 
-        using var step = await _owner.Post($"{room}/step", ("act", "end"));
+        using var step = await _owner.SubmitEarlierForm(room, "step", ("act", "end"));
         using var act = await _owner.Post($"{await _owner.StartMock()}/act", ("act", "end"));
 
-        Assert.Equal((HttpStatusCode.NotFound, HttpStatusCode.Conflict), (step.StatusCode, act.StatusCode));
+        Assert.Equal((HttpStatusCode.BadRequest, HttpStatusCode.Conflict), (step.StatusCode, act.StatusCode));
         Assert.NotNull((await _owner.Act(room, "continue")).QuerySelector("mock-room"));
     }
 
@@ -95,12 +108,13 @@ public sealed class AccessTests(App app)
         await _owner.Act(room, "start");
 
         var early = await _other.Page($"{room}/report", HttpStatusCode.Redirect);
-        using var share = await _other.Post($"{room}/share", ("shared", "on"));
+        using var share = await _other.SubmitEarlierForm($"{room}/report", "share", ("shared", "on"));
         using var ended = await _owner.Post($"{room}/act", ("act", "end"));
 
         Assert.Null(early.QuerySelector(".mock-report"));
-        Assert.Equal(HttpStatusCode.NotFound, share.StatusCode);
-        Assert.NotNull((await _other.Page($"{room}/report")).QuerySelector(".mock-report"));
+        var report = await _other.Page($"{room}/report");
+        Assert.NotNull(report.QuerySelector(".mock-report"));
+        Assert.Null(report.QuerySelector("#report-address"));
     }
 
     [Fact]
@@ -143,7 +157,7 @@ public sealed class AccessTests(App app)
         var bank = app.Services.GetRequiredService<QuestionBank>();
         var question = bank.Questions.OfType<OpenQuestion>().First(open => open.Topic == "ordering/unique-ids");
         using var made = await _owner.Submit(
-            "/mock/url-shortener", "main form[action='/mock/start']", ("partner", "interviewer"));
+            "/mock/url-shortener", "main form.mock-setup", ("partner", "interviewer"));
         var room = made.Target()!;
         using var joined = await _other.Submit(await _owner.Invitation(room), "main form");
         var offered = (await _owner.Act(room, "start")).QuerySelector(".follow-ups li")!;

@@ -43,8 +43,9 @@ public sealed class AppointmentTests(App app)
     [InlineData("9999-12-31T23:59", "Choose a time within the next year.")]
     public async Task An_unusable_time_starts_nothing_and_the_form_says_why(string when, string message)
     {
-        var page = await _browser.Page(await _browser.StartMock(("partner", "candidate"), ("when", when)));
+        using var refused = await _browser.Submit("/mock", ".mock-setup", ("partner", "candidate"), ("when", when));
 
+        var page = await refused.Page();
         Assert.Equal(message, page.Read(".mock-setup [role=alert]"));
         Assert.Equal(when, page.QuerySelector("[name=when]")!.GetAttribute("value"));
         Assert.NotNull(page.QuerySelector("[name=partner][value=candidate][checked]"));

@@ -15,7 +15,7 @@ internal static class Rehearsal
     /// <summary>Starts an interview, solo by default, and returns its URL.</summary>
     public static async Task<string> StartMock(this HttpClient browser, params (string Name, string Value)[] fields)
     {
-        using var answer = await browser.Submit(SetupUrl, "main form[action='/mock/start']", fields);
+        using var answer = await browser.Submit(SetupUrl, "main form.mock-setup", fields);
         return answer.Target()!;
     }
 

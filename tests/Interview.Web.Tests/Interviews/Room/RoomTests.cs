@@ -1,4 +1,3 @@
-using System.Net;
 using Interview.Mocks.Sessions;
 using Interview.Web.Tests.Hosting;
 
@@ -39,9 +38,10 @@ public sealed class RoomTests(App app)
     [Fact]
     public async Task An_interview_that_the_bank_does_not_have_is_not_started()
     {
-        using var answer = await _browser.Post("/mock/start", ("mock", "none"));
+        using var answer = await _browser.Submit("/mock", "form.mock-setup", ("mock", "none"));
 
-        Assert.Equal(HttpStatusCode.NotFound, answer.StatusCode);
+        Assert.NotNull((await answer.Page()).QuerySelector(".mock-setup [role=alert]"));
+        Assert.Null((await _browser.Page("/mock")).QuerySelector(".open"));
     }
 
     [Fact]

@@ -7,7 +7,7 @@ namespace Interview.Web.Tests.Interviews.Room;
 [Collection(nameof(SharedApp))]
 public sealed class SwapTests(App app)
 {
-    private const string SwapForm = "form[action$='/swap']";
+    private const string SwapForm = "form:has([value=swap])";
 
     private readonly HttpClient _candidate = app.CreateClient();
     private readonly HttpClient _interviewer = app.CreateClient();
@@ -65,7 +65,7 @@ public sealed class SwapTests(App app)
         var deleted = await Swap(_interviewer, room);
         using var open = await OpenRoom.Follow(_candidate, room);
 
-        using var answer = await _interviewer.Submit(deleted, "form[action$='/delete']");
+        using var answer = await _interviewer.Submit(deleted, "form:has([value=delete])");
 
         Assert.Equal("Swap roles and go again", (await _candidate.Page(room)).Read($"{SwapForm} button"));
         Assert.True(await open.WaitForChange());

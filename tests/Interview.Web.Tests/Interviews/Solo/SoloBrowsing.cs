@@ -23,7 +23,7 @@ internal static class SoloBrowsing
     public static async Task<IHtmlDocument> Step(
         this HttpClient browser, IHtmlDocument screen, string act, params (string Name, string Value)[] fields)
     {
-        var form = screen.QuerySelector("form[action$='/step']")!;
+        var form = screen.QuerySelector("form.question")!;
         var hidden = form.QuerySelectorAll("input[type=hidden][value]")
             .Select(field => (field.GetAttribute("name")!, field.GetAttribute("value")!));
         using var response = await browser.Post(form.GetAttribute("action")!, [("act", act), .. hidden, .. fields]);

@@ -18,7 +18,8 @@ public sealed class SoloReportTests(App app)
         await _browser.SkipTo(room, "prediction-1");
         await _browser.Choose(room, "2");
 
-        await _browser.Step(await _browser.Step(room, "end"), "redo");
+        await _browser.Step(room, "end");
+        using var redo = await _browser.Submit($"{room}/report", ".solo-report header form");
         await _browser.SkipTo(room, "fix-1");
         var redone = await _browser.Choose(room, "Ask the leader whenever a replica doesn't have the link");
 

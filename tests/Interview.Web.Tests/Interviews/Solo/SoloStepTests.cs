@@ -132,6 +132,20 @@ public sealed class SoloStepTests(App app)
     }
 
     [Fact]
+    public async Task A_refused_question_and_a_refused_answer_stay_in_their_fields()
+    {
+        var text = new string('a', 10_001);
+        var room = await _browser.StartSolo();
+
+        var asked = await _browser.Step(room, "answer", ("text", text));
+        var answered = await _browser.Step(await _browser.SkipTo(room, "dive-1"), "answer", ("text", text));
+
+        Assert.Equal(text, asked.QuerySelector(".ask [name=text]")!.GetAttribute("value"));
+        Assert.Equal(text, answered.Read(".spoken-input textarea"));
+        Assert.Null((await _browser.Page($"{room}?refusal=EmptyBoard")).QuerySelector(".question-notice"));
+    }
+
+    [Fact]
     public async Task What_is_typed_or_drawn_stays_text()
     {
         const string Words = "</textarea><q>Why</q>";
@@ -157,10 +171,9 @@ public sealed class SoloStepTests(App app)
         Assert.Equal("What do you need to know?", (await _browser.Page($"{room}?step=fix-1")).Read("h1"));
         Assert.Equal("What do you need to know?", (await _browser.Page($"{room}?step=compare-1")).Read("h1"));
         await _browser.Page($"{room}/report", HttpStatusCode.Redirect);
-        using var shared = await _browser.Post($"{room}/share", ("shared", "on"));
-        Assert.Equal(HttpStatusCode.NotFound, shared.StatusCode);
+        using var shared = await _browser.SubmitEarlierForm($"{room}/report", "share", ("shared", "on"));
 
-        await _browser.Step(room, "end");
+        Assert.Null((await _browser.Step(room, "end")).QuerySelector("#report-address"));
         await _browser.Page($"{room}?step=fix-1", HttpStatusCode.Redirect);
     }
 

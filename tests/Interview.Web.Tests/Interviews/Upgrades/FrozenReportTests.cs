@@ -76,11 +76,11 @@ public sealed class FrozenReportTests(App app) : IClassFixture<App>
         await Upgrade();
 
         using var opened = await _candidate.GetAsync(new Uri(room, UriKind.Relative), Cancel);
-        using var marked = await _candidate.Post($"{room}/mark", ("point", "2.0"), ("mark", "met"));
-        using var deleted = await _candidate.Submit($"{room}/report", "form[action$='/delete']");
+        using var marked = await _candidate.SubmitEarlierForm($"{room}/report", "mark-2.0", ("mark", "met"));
+        using var deleted = await _candidate.Submit($"{room}/report", "form:has([value=delete])");
 
         Assert.EndsWith($"{room}/report", opened.Headers.Location!.OriginalString, StringComparison.Ordinal);
-        Assert.Equal(HttpStatusCode.Conflict, marked.StatusCode);
+        Assert.Equal(HttpStatusCode.BadRequest, marked.StatusCode);
         await _candidate.Page($"{room}/report", HttpStatusCode.NotFound);
     }
 

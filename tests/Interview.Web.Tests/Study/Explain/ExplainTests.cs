@@ -64,7 +64,7 @@ public sealed class ExplainTests(AppWithClock app) : PlanTest(app)
     [Fact]
     public async Task Committing_to_the_same_decision_again_does_not_use_up_the_repair()
     {
-        var page = await Browser.Page(await Browser.Commit(await Decide(1, 1), 0, 0));
+        var page = await Browser.PressInVain(await Decide(1, 1), "answer", ("control-0", "0"), ("control-1", "0"));
 
         Assert.Equal("What would you change?", page.Read("h1"));
         Assert.Contains("Change something", page.Read(".question-notice"), StringComparison.Ordinal);
@@ -75,7 +75,7 @@ public sealed class ExplainTests(AppWithClock app) : PlanTest(app)
     {
         var take = await Browser.Press(Url, "answer");
 
-        await Browser.Press(take, act, ("control-0", "3"), ("control-1", "5"));
+        await Browser.PressInVain(take, act, ("control-0", "3"), ("control-1", "5"));
 
         Assert.Equal("So what do you decide?", (await Browser.Page(take)).Read("h1"));
     }
@@ -97,11 +97,38 @@ public sealed class ExplainTests(AppWithClock app) : PlanTest(app)
         var version = (await Browser.Page(take)).QuerySelector("[name=version]")!.GetAttribute("value")!;
         await Browser.Commit(take, 0, 0);
 
-        var next = await Browser.Press(take, "answer", ("version", version), ("control-0", "3"), ("control-1", "1"));
+        var page = await Browser.PressInVain(
+            take, "answer", ("version", version), ("control-0", "3"), ("control-1", "1"));
 
-        var page = await Browser.Page(next);
         Assert.Equal("What would you change?", page.Read("h1"));
         Assert.Contains("another tab", page.Read(".question-notice"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_refused_step_keeps_what_was_typed_or_chosen()
+    {
+        var text = new string('a', 10_001);
+
+        var tooLong = await Browser.PressInVain(Url, "answer", ("text", text));
+        var halfDecided = await Browser.PressInVain(await Browser.Press(Url, "answer"), "answer", ("control-0", "3"));
+
+        Assert.Equal("Shorten it to 10,000 characters.", tooLong.Read(".question-notice"));
+        Assert.Equal(text, tooLong.Read(".spoken-input textarea"));
+        Assert.Equal("3", halfDecided.QuerySelector("[name=control-0][checked]")!.GetAttribute("value"));
+    }
+
+    [Fact]
+    public async Task Text_from_an_older_tab_or_for_a_take_that_is_gone_is_given_back()
+    {
+        var version = (await Browser.Page(Url)).QuerySelector("[name=version]")!.GetAttribute("value")!;
+        await Browser.Press(Url, "answer", ("text", "Three."));
+
+        foreach (var url in new[] { Url, $"{Url}?take={Guid.NewGuid()}" })
+        {
+            using var refused = await Browser.SubmitEarlierForm(url, "step", ("version", version), ("text", "Four."));
+
+            Assert.Equal("Four.", (await refused.Page()).Read("#typed-text"));
+        }
     }
 
     [Fact]

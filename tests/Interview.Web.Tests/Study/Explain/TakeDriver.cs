@@ -1,7 +1,9 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Net;
+using AngleSharp.Html.Dom;
 using Interview.Questions.Situations;
+using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Study.Explain;
@@ -14,8 +16,16 @@ internal static class TakeDriver
         this HttpClient browser, string url, string act, params (string Name, string Value)[] fields)
     {
         using var response = await browser.Submit(url, "form.question", [("act", act), .. fields]);
-        Assert.Equal(HttpStatusCode.Redirect, response.StatusCode);
-        return response.Headers.Location!.OriginalString;
+        return response.Target()!;
+    }
+
+    /// <summary>Presses a button that's refused, and returns the page that says why.</summary>
+    public static async Task<IHtmlDocument> PressInVain(
+        this HttpClient browser, string url, string act, params (string Name, string Value)[] fields)
+    {
+        using var response = await browser.Submit(url, "form.question", [("act", act), .. fields]);
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        return await response.Page();
     }
 
     /// <summary>Commits to the options at the given positions.</summary>

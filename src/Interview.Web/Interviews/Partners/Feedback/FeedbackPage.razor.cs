@@ -4,6 +4,7 @@ using Interview.Mocks.Conversation;
 using Interview.Questions;
 using Interview.Web.Interviews.Partners.Meeting;
 using Interview.Web.Shared;
+using Interview.Web.Shared.Forms;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Components;
 
@@ -17,7 +18,6 @@ public sealed partial class FeedbackPage
 
     private MatchView? _match;
     private FeedbackChoices? _choices;
-    private string? _problem;
 
     /// <summary>The match.</summary>
     [Parameter]
@@ -43,8 +43,6 @@ public sealed partial class FeedbackPage
 
     [Inject] private QuestionBank Bank { get; set; } = null!;
 
-    [Inject] private NavigationManager Navigation { get; set; } = null!;
-
     /// <inheritdoc/>
     protected override async Task OnInitializedAsync()
     {
@@ -69,24 +67,25 @@ public sealed partial class FeedbackPage
 
     private bool IsPicked(string strength) => Strong?.Contains(strength, StringComparer.Ordinal) == true;
 
-    private async Task Send()
+    private async Task<Result<NextPage>> Send()
     {
-        var user = Context.User.GetVisitorId()!.Value;
+        if (_choices is null)
+        {
+            return new MatchRefusal.FeedbackNotDue();
+        }
+
         var words = FormText.NormalizeLines(Words);
-        var feedback = _choices!.Parse(FormText.ParseEnum<HireCall>(Hire), Strong ?? [], Change, words);
-        if (feedback is null)
+        if (_choices.Parse(FormText.ParseEnum<HireCall>(Hire), Strong ?? [], Change, words) is not { } feedback)
         {
-            _problem = new MatchRefusal.FeedbackIncomplete().Message;
-            return;
+            return new MatchRefusal.FeedbackIncomplete();
         }
 
-        var sent = await Feedback.Send(user, Id, feedback);
-        if (sent is Refusal refusal)
+        var user = Context.User.GetVisitorId()!.Value;
+        if (await Feedback.Send(user, Id, feedback) is Refusal refusal)
         {
-            _problem = refusal.Message;
-            return;
+            return refusal;
         }
 
-        Navigation.NavigateTo(await Rooms.EnterAndGetUrl(user, Id));
+        return new NextPage(await Rooms.EnterAndGetUrl(user, Id));
     }
 }

@@ -13,8 +13,6 @@ public sealed partial class BestMatchCard
     /// <summary>The user's hours, matches, and offers.</summary>
     [Parameter, EditorRequired] public required PartnerHome Home { get; set; }
 
-    [SupplyParameterFromQuery] private string? Taken { get; set; }
-
     [Inject] private TimeProvider Time { get; set; } = null!;
 
     private MatchSummary? Proposal => Home.Matches.FirstOrDefault(IsShownProposal);

@@ -4,6 +4,7 @@ using Interview.Mocks.Sessions;
 using Interview.Questions;
 using Interview.Web.Shared;
 using Interview.Web.Shared.Controls;
+using Interview.Web.Shared.Forms;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Components;
 
@@ -12,7 +13,7 @@ namespace Interview.Web.Interviews.Partners.Finding;
 /// <summary>The form for a user's partner-matching profile.</summary>
 public sealed partial class PartnerProfileForm
 {
-    private const string Form = "profile";
+    internal const string Form = "profile";
 
     private static readonly SelectOption[] Roles =
     [
@@ -22,7 +23,6 @@ public sealed partial class PartnerProfileForm
     ];
 
     private PartnerProfile _shownProfile = null!;
-    private string? _problem;
 
     /// <summary>The saved profile, if any.</summary>
     [Parameter]
@@ -56,8 +56,6 @@ public sealed partial class PartnerProfileForm
 
     [Inject] private QuestionBank Bank { get; set; } = null!;
 
-    [Inject] private NavigationManager Navigation { get; set; } = null!;
-
     private static IEnumerable<SelectOption> Levels =>
         Enum.GetValues<InterviewLevel>().Select(level => new SelectOption($"{level}", LevelLabels.GetLabel(level)));
 
@@ -75,6 +73,17 @@ public sealed partial class PartnerProfileForm
     private IEnumerable<SelectOption> Tasks => MockRanking.ListInRehearsalOrder(Bank).Where(mock => mock.IsDesign)
         .Select(mock => new SelectOption(mock.Slug, mock.Title)).Prepend(new("", "Surprise me"));
 
+    private IEnumerable<(string, string?)> ShownFields =>
+    [
+        ("name", _shownProfile.Name),
+        ("level", $"{_shownProfile.Level}"),
+        ("turns", $"{_shownProfile.Turns}"),
+        ("wish", _shownProfile.Wish),
+        .. SelectedLanguages.Select(language => ("spoken", (string?)language)),
+        ("questions", _shownProfile.TakesQuestions ? "on" : null),
+        ("adult", _shownProfile.IsAdult && Options.Scope == PartnerScope.Everyone ? "on" : null),
+    ];
+
     private Guid User => Context.User.GetVisitorId()!.Value;
 
     /// <inheritdoc/>
@@ -86,7 +95,7 @@ public sealed partial class PartnerProfileForm
         return new PartnerProfile("", settings.Level ?? InterviewLevel.Senior);
     }
 
-    private async Task Save()
+    private async Task<Result<NextPage>> Save()
     {
         var spoken = Languages.None;
         foreach (var name in Spoken ?? [])
@@ -94,18 +103,25 @@ public sealed partial class PartnerProfileForm
             spoken |= FormText.ParseEnum<Languages>(name) ?? Languages.None;
         }
 
-        var level = FormText.ParseEnum<InterviewLevel>(Level) ?? _shownProfile.Level;
-        _shownProfile = new PartnerProfile(FormText.NormalizeLines(Name), level, spoken)
+        var stored = _shownProfile;
+        _shownProfile = stored with
         {
-            Turns = FormText.ParseEnum<Turns>(Role) ?? _shownProfile.Turns,
-            Wish = Bank.Mocks.FirstOrDefault(mock => mock.Slug == Wish)?.Slug,
-            TakesQuestions = Questions is not null,
-            IsAdult = Adult is not null,
+            Name = Pick("name", FormText.NormalizeLines(Name), stored.Name),
+            Level = Pick("level", FormText.ParseEnum<InterviewLevel>(Level) ?? stored.Level, stored.Level),
+            Languages = Pick("spoken", spoken, stored.Languages),
+            Turns = Pick("turns", FormText.ParseEnum<Turns>(Role) ?? stored.Turns, stored.Turns),
+            Wish = Pick("wish", Bank.Mocks.FirstOrDefault(mock => mock.Slug == Wish)?.Slug, stored.Wish),
+            TakesQuestions = Pick("questions", Questions is not null, stored.TakesQuestions),
+            IsAdult = Pick("adult", Adult is not null, stored.IsAdult),
         };
-        _problem = await Profiles.Save(User, _shownProfile);
-        if (_problem is null)
+        if (await Profiles.Save(User, _shownProfile) is { } problem)
         {
-            Navigation.NavigateTo(PartnerSearchEndpoints.HomeUrl);
+            return new Refusal.Invalid(problem);
         }
+
+        return new NextPage(PartnersPage.Url);
     }
+
+    private T Pick<T>(string name, T posted, T stored) =>
+        ShownValues.IsTouched(Context.Request, name) ? posted : stored;
 }

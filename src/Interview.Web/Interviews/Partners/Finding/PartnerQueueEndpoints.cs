@@ -1,27 +1,19 @@
-using Interview.Data.Mocks;
 using Interview.Data.Partners;
 using Interview.Mocks.Sessions;
 using Interview.Practice.Partners;
-using Interview.Questions;
 using Interview.Web.Interviews.Partners.Meeting;
-using Interview.Web.Interviews.Room;
-using Interview.Web.Interviews.Solo;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Interviews.Partners.Finding;
 
-/// <summary>Endpoints for joining the queue for a partner right now, or starting with the app instead.</summary>
+/// <summary>The heartbeat that keeps a user in the queue for a partner right now.</summary>
 internal static class PartnerQueueEndpoints
 {
     public const string Url = "/partners/now";
 
-    public static void MapPartnerQueue(this IEndpointRouteBuilder routes)
-    {
+    public static void MapPartnerQueue(this IEndpointRouteBuilder routes) =>
         routes.MapPost($"{Url}/pulse", HandleHeartbeat);
-        routes.MapPost($"{Url}/leave", Leave);
-        routes.MapPost($"{Url}/app", StartWithApp);
-    }
 
     public static string DescribeTimeLeft(bool wantsToAnswer, int seconds)
     {
@@ -54,7 +46,7 @@ internal static class PartnerQueueEndpoints
             return TypedResults.NotFound();
         }
 
-        var waited = (time.GetUtcNow() - PartnerSearchEndpoints.ParseUnixTime(since)) ?? TimeSpan.Zero;
+        var waited = (time.GetUtcNow() - PartnerFields.ParseUnixTime(since)) ?? TimeSpan.Zero;
         var secondsLeft = (int)Math.Ceiling((QueueMatching.MaxWait - waited).TotalSeconds);
         return TypedResults.Ok(new HeartbeatResponse
         {
@@ -82,50 +74,4 @@ internal static class PartnerQueueEndpoints
         1 => "We're looking one level up and down, too.",
         _ => "We're looking at all levels.",
     };
-
-    private static async Task<IResult> Leave(PartnerQueue queue, HttpContext context)
-    {
-        if (context.User.GetVisitorId() is { } user)
-        {
-            await queue.Leave(user);
-        }
-
-        return TypedResults.LocalRedirect(PartnerSearchEndpoints.HomeUrl);
-    }
-
-    /// <summary>
-    /// Starts a session with the built-in interviewer. The user stays queued and is notified when a partner arrives.
-    /// </summary>
-    private static async Task<IResult> StartWithApp(
-        PartnerProfiles profiles,
-        MockSessions sessions,
-        MockSummaries summaries,
-        QuestionBank bank,
-        HttpContext context)
-    {
-        if (context.User.GetVisitorId() is not { } user)
-        {
-            return TypedResults.NotFound();
-        }
-
-        var home = await profiles.GetHome(user);
-        if (home.Profile is not { } profile)
-        {
-            return TypedResults.NotFound();
-        }
-
-        var mockSessions = await summaries.ListForUser(user);
-        var triedSlugs = mockSessions.Select(summary => summary.Mock).ToHashSet(StringComparer.Ordinal);
-        var mocks = MockRanking.ListInRehearsalOrder(bank).ToList();
-        var mock = mocks.Find(interview => interview.Slug == profile.Wish)
-            ?? mocks.Find(interview => !triedSlugs.Contains(interview.Slug))
-            ?? mocks.FirstOrDefault();
-        if (mock is null)
-        {
-            return TypedResults.NotFound();
-        }
-
-        var session = await sessions.StartSolo(bank, user, mock.Slug, profile.Level, mock.Minutes);
-        return TypedResults.LocalRedirect($"{RoomEndpoints.GetUrl(session)}?line=yes");
-    }
 }

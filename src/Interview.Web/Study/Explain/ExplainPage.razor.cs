@@ -1,0 +1,121 @@
+using Interview.Data.Explain;
+using Interview.Data.Mocks;
+using Interview.Data.Visitors;
+using Interview.Mocks.Explain;
+using Interview.Mocks.Solo;
+using Interview.Questions;
+using Interview.Web.Interviews.Solo;
+using Interview.Web.Shared;
+using Interview.Web.Shared.Forms;
+using Interview.Web.Shared.Visitors;
+using Interview.Web.Study.Today;
+using Interview.Web.Study.Topics;
+using Microsoft.AspNetCore.Components;
+
+namespace Interview.Web.Study.Explain;
+
+/// <summary>Shows a take, and handles its buttons. Each is stored before the next screen is shown.</summary>
+public sealed partial class ExplainPage(QuestionBank bank, Takes takes, VisitorAccounts visitors)
+{
+    private const int PhaseCount = (int)TakePhase.Result + 1;
+
+    private TakeView? _view;
+
+    /// <summary>Its place in today's plan, or else among its topic's steps.</summary>
+    private string? _place;
+
+    [Parameter] public required string SubjectSlug { get; set; }
+    [Parameter] public required string Name { get; set; }
+    [SupplyParameterFromQuery(Name = "take")] private string? TakeQuery { get; set; }
+    [CascadingParameter] private HttpContext Context { get; set; } = null!;
+    [Inject] private TakeLoader Loader { get; set; } = null!;
+    [Inject] private DayReader Days { get; set; } = null!;
+    [Inject] private VisitorDay VisitorDay { get; set; } = null!;
+    [Inject] private VisitorTopics Topics { get; set; } = null!;
+
+    private string Topic => $"{SubjectSlug}/{Name}";
+
+    private Guid? TakeId => Guid.TryParse(TakeQuery, out var id) ? id : null;
+
+    private Type Screen => _view!.Take.Phase switch
+    {
+        TakePhase.Answer => typeof(AnswerAloudScreen),
+        TakePhase.Check => typeof(PointsScreen),
+        TakePhase.Result => typeof(TakeResultScreen),
+        _ => typeof(DecisionScreen),
+    };
+
+    protected override async Task OnInitializedAsync()
+    {
+        if (Context.Request.IsPostOf(StepForm.Name))
+        {
+            return;
+        }
+
+        var day = await VisitorDay.Day;
+        if (await Loader.Load(Topic, day, TakeId) is { } take)
+        {
+            await Show(take, day);
+        }
+    }
+
+    private async Task Show(Take take, DailyPlan? day)
+    {
+        var summary = await VisitorDay.Summary;
+        var item = summary.FindByPath(ExplainUrls.Get(Topic));
+        _view = new TakeView(take, bank.FindTopic(Topic), day) { DayItem = item };
+        if (item is not null)
+        {
+            _place = $"{summary.GetNumber(item, ExplainUrls.Get(Topic))} of {summary.Counts.Sum()}";
+        }
+        else if ((await Topics.Paths).GetValueOrDefault(Topic) is { Steps.Count: var count })
+        {
+            _place = $"Step {count} of {count}";
+        }
+    }
+
+    private async Task<Result<NextPage>> Execute(StepCommand command)
+    {
+        var user = await Context.EnsureVisitor(visitors);
+
+        // If another request is stored first, such as a model's reply, the command is tried on the newer take.
+        while (await Days.Load(user) is { } day && await Loader.Load(Topic, day, TakeId) is { } take)
+        {
+            var handler = CreateHandler(take, command);
+            var after = handler.Handle();
+            if (handler.Refusal == StepRefusal.Stale && IsRepeat(take, command))
+            {
+                return new NextPage(ExplainUrls.Get(take));
+            }
+
+            if (handler.Refusal is { } reason)
+            {
+                await Show(take, day);
+                return reason == StepRefusal.Stale && command.Text.Length > 0
+                    ? new Refusal.Invalid("That wasn't saved, because the page was out of date.")
+                    : (Refusal)new MockRefusal.StepRefused(reason);
+            }
+
+            if (await takes.TrySave(user, take, after, day.Date) is { } saved)
+            {
+                return new NextPage(ExplainUrls.Get(Topic, saved));
+            }
+        }
+
+        return new Refusal.NotFound { Message = "That take doesn't exist, or belongs to another browser." };
+    }
+
+    /// <summary>Adds the options that were chosen in the controls of the take's current decision.</summary>
+    private TakeHandler CreateHandler(Take take, StepCommand command)
+    {
+        var options = take.Current?.Prompt.Controls
+            .Select((_, index) => FormText.ParseInt(Context.Request.Form[ControlField.GetName(index)]));
+        return new TakeHandler(take, options is null ? command : command with { Options = [.. options.OfType<int>()] });
+    }
+
+    /// <summary>Whether the take already has what the form says, as it does after a second click.</summary>
+    private bool IsRepeat(Take take, StepCommand command) =>
+        (command.Text.Length == 0 || command.Text == take.Words)
+        && take.FindEarlier(command.Version) is { } earlier
+        && take.Follows(CreateHandler(earlier, command).Handle());
+}
