@@ -7,6 +7,28 @@ namespace Interview.EndToEnd.Tests.Mocks;
 public sealed class TimedExerciseTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
 {
     [Fact]
+    public async Task A_past_time_is_refused_in_the_dialog_which_still_closes_and_starts()
+    {
+        var room = new RoomPage(Page);
+        var dialog = Page.Locator("#timed");
+        await Page.GotoAsync($"/code/{Repository.Bank.Exercises[0].Name}");
+        await Page.Locator(".cm-content").Rewrite("# My own words");
+        await room.Button("Take it timed").ClickAsync();
+        await dialog.GetByText("I interview them").ClickAsync();
+        await dialog.GetByLabel("When?").FillAsync("2001-01-01T18:00");
+
+        await room.Button("Start").ClickAsync();
+
+        await Expect(dialog.GetByText("That time is in the past.")).ToBeInViewportAsync();
+        await dialog.GetByText("Cancel").ClickAsync();
+        await Expect(dialog).ToBeHiddenAsync();
+        await Expect(Page.Locator(".cm-content")).ToHaveTextAsync("# My own words");
+        await room.Button("Take it timed").ClickAsync();
+        await room.Button("Start").ClickAsync();
+        await room.IsReady();
+    }
+
+    [Fact]
     public async Task The_interviewer_sees_the_code_as_it_grows_and_each_attempt()
     {
         var exercise = Repository.Bank.Exercises[0];

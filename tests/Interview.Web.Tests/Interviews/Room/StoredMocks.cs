@@ -4,6 +4,7 @@ using Interview.Mocks.Conversation;
 using Interview.Mocks.Sessions;
 using Interview.Mocks.Solo;
 using Interview.Questions;
+using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -46,7 +47,7 @@ internal static class StoredMocks
     {
         using var started = await browser.Submit(
             $"/mock/{mock}", "form.mock-setup", ("partner", "candidate"), ("level", $"{level}"));
-        var room = started.Headers.Location!.OriginalString;
+        var room = started.Target()!;
         await Update(app, room, "invite_key = NULL");
         return room;
     }
