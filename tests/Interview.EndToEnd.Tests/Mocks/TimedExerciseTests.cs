@@ -25,7 +25,7 @@ public sealed class TimedExerciseTests(Chromium chromium, AppProcess app) : Brow
         await Expect(Page.Locator(".cm-content")).ToHaveTextAsync("# My own words");
         await room.Button("Take it timed").ClickAsync();
         await room.Button("Start").ClickAsync();
-        await room.IsReady();
+        await Expect(Page.Locator("mock-room")).ToBeVisibleAsync();
     }
 
     [Fact]

@@ -1,6 +1,7 @@
 using AngleSharp.Dom;
 using AngleSharp.Html.Dom;
 using Interview.Questions.Kinds.Drills;
+using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Study.Explain;
 using Interview.Web.Tests.Study.Today;
@@ -80,7 +81,7 @@ public sealed class TopicJourneyTests(AppWithClock app, ITestOutputHelper output
         }
 
         using var response = await Browser.Post(form.GetAttribute("action")!, [.. values, .. fields]);
-        return response.Headers.Location!.OriginalString;
+        return response.Target()!;
     }
 
     /// <summary>Tries settings until Continue is enabled.</summary>
