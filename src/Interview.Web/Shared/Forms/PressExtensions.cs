@@ -5,10 +5,6 @@ namespace Interview.Web.Shared.Forms;
 
 internal static class PressExtensions
 {
-    /// <summary>Determines whether this request posts the form with the given name.</summary>
-    public static bool IsPostOf(this HttpRequest request, string form) =>
-        HttpMethods.IsPost(request.Method) && request.HasFormContentType && request.Form["_handler"] == form;
-
     /// <summary>
     /// Returns an ID for this press of a form's button, or null if no script sent it. A press that's sent again has the
     /// same ID: see forms.js.
