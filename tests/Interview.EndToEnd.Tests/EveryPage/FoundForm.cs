@@ -50,11 +50,16 @@ internal sealed partial record FoundForm(
             .ToList();
         var handler = values.Find(field => field.Key == "_handler").Value;
         var pressed = button?.GetAttribute("name") is "act" or "change" ? button.Value : null;
-        string?[] parts = [IdRegex().Replace(action.Split('?')[0], "{}"), handler, pressed];
+        string?[] parts =
+        [
+            IdRegex().Replace(action.Split('?')[0], "{}"),
+            handler is null ? null : GuidRegex().Replace(handler, "{}"),
+            pressed,
+        ];
         var texts = named.Where(field => field.Matches(TextFields)).Select(field => field.GetAttribute("name")!);
         return new FoundForm(string.Join(' ', parts.OfType<string>()), action, values, [.. texts])
         {
-            IsEnhanced = form.HasAttribute("data-enhance"),
+            IsEnhanced = form.Matches("[data-enhance], [data-full-load]"),
         };
     }
 
@@ -74,4 +79,7 @@ internal sealed partial record FoundForm(
 
     [GeneratedRegex(@"(?<=/)([\w-]{22,}|(?<=/(own|items)/)\w+)(?=/|$)", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex IdRegex();
+
+    [GeneratedRegex(@"[\da-f]{8}(-?[\da-f]{4}){3}-?[\da-f]{12}", RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    private static partial Regex GuidRegex();
 }

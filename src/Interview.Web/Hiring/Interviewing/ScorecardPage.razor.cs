@@ -17,9 +17,9 @@ public sealed partial class ScorecardPage(Scorecards scorecards, LiveInterviewKi
 
     [SupplyParameterFromForm(FormName = "scorecard")] private ScorecardForm? Form { get; set; }
 
-    [SupplyParameterFromForm(Name = "_handler")] private string? PostedForm { get; set; }
-
     [Inject] private NavigationManager Navigation { get; set; } = null!;
+
+    private string? PostedForm => Context.Request.FindPostedForm();
 
     private string Url => LiveInterviewText.GetUrl(Id, InterviewId);
 
