@@ -7,7 +7,7 @@ const moduleList = "/simulations/modules"; // see PictureModules.cs
 const patienceMs = (page) => page === "/" ? 10000 : 3000; // an old list misleads, an old guide doesn't
 
 const isSaved = ({ pathname }) => /^\/(practice\/offline|interview-day|guides(\/[^/]+){0,2}(\/read)?)?$/.test(pathname);
-const startsPractice = ({ pathname }) => /^\/(today\/(open|next|more)|practice\/(start|list))$/.test(pathname);
+const startsPractice = ({ pathname }) => /^\/(today\/(open|next|more)|practice|questions|guides(\/[^/]+){2})$/.test(pathname);
 const isVersioned = ({ pathname, search }) =>
   /\.[a-z0-9]{10}\.(styles\.)?(css|js|svg)$/.test(pathname) || search.startsWith("?v=");
 const isWidgetModule = ({ pathname }) => /^\/simulations\/(sandbox|stage|widget)\/[^/]+\.js$/.test(pathname);
@@ -44,6 +44,11 @@ async function findFallback(request) {
   const item = `/practice/offline?item=${encodeURIComponent(form.get("item") ?? "")}`;
   if (pathname === "/today/next") {
     return form.get("page")?.startsWith("/guides/") ? `${item}&read=${encodeURIComponent(form.get("page"))}` : offlinePage;
+  }
+
+  // A page's own form comes here only until forms.js has loaded. A guide's Continue starts no practice.
+  if (form.get("_handler") === "continue") {
+    return offlinePage;
   }
 
   return pathname === "/today/open" ? item : "/practice/offline";

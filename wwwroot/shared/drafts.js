@@ -528,7 +528,9 @@ function endDraft(element) {
   }
 }
 
-endDraft(document.querySelector(":not(form)[data-ends-draft]"));
+const endPageDraft = () => endDraft(document.querySelector(":not(form)[data-ends-draft]"));
+endPageDraft();
+window.Blazor.addEventListener("enhancedload", endPageDraft);
 document.addEventListener("submit", ({ target }) => endDraft(target));
 
 // What an earlier page couldn't send goes now, wherever it was typed.

@@ -6,4 +6,5 @@ namespace Interview.Data.Sessions;
 /// <param name="Text">What was submitted, or null if the learner revealed the answer instead.</param>
 /// <param name="Hints">How many hints came before it.</param>
 /// <param name="Confidence">The learner's confidence, if they gave it.</param>
-public sealed record CardAnswer(string? Text, int Hints = 0, Confidence? Confidence = null);
+/// <param name="Id">Identifies a try that may be sent again, so that it's counted only once.</param>
+public sealed record CardAnswer(string? Text, int Hints = 0, Confidence? Confidence = null, Guid? Id = null);

@@ -51,9 +51,10 @@ public sealed class PracticeCards(ITransactionRunner transactions, TimeProvider 
 
         var now = time.GetNow();
         var ageSeconds = Math.Clamp(Math.Floor(offline?.Age.TotalSeconds ?? 0), 0, MaxAnswerAge.TotalSeconds);
+        var id = offline?.Id ?? answer.Id;
         var attempt = new AttemptRow
         {
-            Id = offline?.Id ?? Guid.CreateVersion7(now),
+            Id = id ?? Guid.CreateVersion7(now),
             UserId = user,
             SessionId = null,
             Index = null,
@@ -70,12 +71,12 @@ public sealed class PracticeCards(ITransactionRunner transactions, TimeProvider 
             MovesSchedule = true,
         };
         var result = await transactions.Run(
-            db => offline is null ? Save(db, question, attempt) : SaveOffline(db, question, attempt, offline.Previous),
+            db => id is null ? Save(db, question, attempt) : SaveOnce(db, question, attempt, offline?.Previous),
             cancel);
         return DataMeter.RecordAnswer(result);
     }
 
-    private async Task<Result<GivenAnswer>> SaveOffline(
+    private async Task<Result<GivenAnswer>> SaveOnce(
         InterviewDb db, Question question, AttemptRow attempt, Guid? previousId)
     {
         // Two tabs may send the same attempt at the same moment.

@@ -7,6 +7,9 @@ namespace Interview.Benchmarks.Circuits;
 internal sealed class Visitor : IDisposable
 {
     private const string Quiz = "/quiz/distributed-systems-30";
+    private const int MaxTries = 20;
+
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(1.5);
 
     private readonly CookieContainer _jar = new();
     private readonly Uri _site;
@@ -48,28 +51,51 @@ internal sealed class Visitor : IDisposable
 
     /// <summary>Submits the form that starts a quiz, and returns the first question's page.</summary>
     /// <param name="mode">Such as <c>practice</c> or <c>exam</c>.</param>
-    public async Task<LivePage> StartQuiz(string mode, CancellationToken cancel)
-    {
-        var form = await Load(Quiz, cancel);
-        return await Submit(
-            form, $"{Quiz}/start", new() { ["mode"] = mode, ["replaces"] = form.RunningSession }, cancel);
-    }
+    public async Task<LivePage> StartQuiz(string mode, CancellationToken cancel) =>
+        await StartQuiz(await Load(Quiz, cancel), mode, cancel);
+
+    /// <summary>Starts the quiz of a page that's already loaded.</summary>
+    public Task<LivePage> StartQuiz(LivePage page, string mode, CancellationToken cancel) => Submit(
+        page,
+        page.Address.AbsolutePath,
+        new() { ["_handler"] = "start", ["mode"] = mode, ["replaces"] = page.RunningSession },
+        cancel);
 
     /// <summary>Submits a form and returns the resulting page.</summary>
+    /// <remarks>Like forms.js, it sends the same press again while the site is unavailable.</remarks>
     /// <param name="page">The page with the form.</param>
     /// <param name="action">The URL to post to.</param>
     /// <param name="fields">The form values.</param>
     public async Task<LivePage> Submit(
         LivePage page, string action, Dictionary<string, string> fields, CancellationToken cancel)
     {
-        using var form = new FormUrlEncodedContent(
-            new Dictionary<string, string>(fields) { ["_owner"] = page.FormOwner });
-        using var response = await Client.PostAsync(action, form, cancel);
-        return await Page(response, cancel);
+        var key = $"{Guid.NewGuid():n}";
+        var values = new Dictionary<string, string>(fields) { ["_owner"] = page.FormOwner };
+        for (var tries = 1; ; tries++)
+        {
+            using var request = new HttpRequestMessage(HttpMethod.Post, action)
+            {
+                Content = new FormUrlEncodedContent(values),
+                Headers = { { "Idempotency-Key", key } },
+            };
+            using var response = await Client.SendAsync(request, cancel);
+            if (tries == MaxTries || !IsPressUnanswered(response))
+            {
+                return await Page(response, cancel);
+            }
+
+            await Task.Delay(RetryDelay, cancel);
+        }
     }
 
     /// <inheritdoc/>
     public void Dispose() => Client.Dispose();
+
+    /// <summary>After a redirect, the request is a GET, and the press has been answered.</summary>
+    private static bool IsPressUnanswered(HttpResponseMessage response) =>
+        response.RequestMessage!.Method == HttpMethod.Post
+        && response.StatusCode
+            is HttpStatusCode.BadGateway or HttpStatusCode.ServiceUnavailable or HttpStatusCode.GatewayTimeout;
 
     private static async ValueTask<Stream> Connect(EndPoint to, IPAddress from, CancellationToken cancel)
     {

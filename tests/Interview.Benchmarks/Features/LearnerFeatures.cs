@@ -39,7 +39,7 @@ internal sealed class LearnerFeatures(Visitor visitor, QuestionBank bank, Cancel
     {
         var date = $"{DateTime.UtcNow.AddDays(30):yyyy-MM-dd}";
         var plan = await visitor.Load("/plans/interview", cancel);
-        await visitor.Submit(plan, "/plans/interview/start", new() { ["date"] = date }, cancel);
+        await visitor.Submit(plan, "/plans/interview", new() { ["_handler"] = "plan", ["date"] = date }, cancel);
         foreach (var mock in bank.Mocks.Where(mock => mock.IsDesign).Take(size.Mocks))
         {
             await AskInMock(await StartMock(mock.Slug));
@@ -64,7 +64,7 @@ internal sealed class LearnerFeatures(Visitor visitor, QuestionBank bank, Cancel
     {
         var practice = await visitor.Load("/practice", cancel);
         await _times.Add("start the quiz", () => visitor.StartQuiz("practice", cancel));
-        await _times.Add("start to practice", () => visitor.Submit(practice, "/practice/start", [], cancel));
+        await _times.Add("start to practice", () => visitor.SubmitForm(practice, "start-practice", [], cancel));
         await _times.AddOnce("open Explain, and answer", async () =>
         {
             var take = await visitor.Load("/explain/replication/quorum", cancel);

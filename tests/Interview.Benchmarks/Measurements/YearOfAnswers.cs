@@ -48,7 +48,7 @@ internal static class YearOfAnswers
         var date = DateTime.UtcNow.AddDays(30).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
         using var visitor = new Visitor(app.Address);
         var form = await visitor.Load("/plans/interview", cancel);
-        await visitor.Submit(form, "/plans/interview/start", new() { ["date"] = date }, cancel);
+        await visitor.Submit(form, "/plans/interview", new() { ["_handler"] = "plan", ["date"] = date }, cancel);
         return visitor.CookieHeader;
     }
 

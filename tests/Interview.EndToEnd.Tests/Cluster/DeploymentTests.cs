@@ -33,7 +33,7 @@ public sealed class DeploymentTests(Chromium chromium, Site site) : SiteTest(chr
             var forms = await Task.WhenAll(visitors.Select(visitor => visitor.Load(Quiz, Cancel)));
 
             var pages = await Task.WhenAll(visitors.Zip(
-                forms, (visitor, form) => visitor.Submit(form, $"{Quiz}/start", [], Cancel)));
+                forms, (visitor, form) => visitor.StartQuiz(form, "practice", Cancel)));
 
             Assert.Equal(300, pages.DistinctBy(page => page.Address).Count());
             Assert.All(pages, page => Assert.Contains("Question 1 of 30", page.Html, StringComparison.Ordinal));

@@ -61,7 +61,7 @@ public sealed class RollingRestartTests(Site site) : IAsyncLifetime
 
         // Starting the same quiz over would wait for the locked exam.
         var other = await visitor.Load("/quiz/replication", Cancel);
-        var next = await visitor.Submit(other, "/quiz/replication/start", new() { ["mode"] = "exam" }, Cancel);
+        var next = await visitor.StartQuiz(other, "exam", Cancel);
         await using (await Circuit.Open(next, visitor, "onchange", Cancel))
         {
             Assert.NotEqual(node, site.NodeOf("/_blazor/negotiate"));

@@ -146,6 +146,23 @@ public sealed class OfflineTests(Chromium chromium, AppProcess app)
         await Page.WaitUntilSaved("/offline");
     }
 
+    [Theory, InlineData("/practice", "requestSubmit"), InlineData("/practice", "submit"), InlineData(Guide, "submit")]
+    public async Task Starting_practice_leads_to_the_saved_questions(string page, string method)
+    {
+        await Page.GotoAsync("/practice");
+        await Page.WaitUntilSaved("/practice/offline");
+        await Page.GotoAsync(page);
+        await Page.Keyboard.PressAsync("Tab");
+        await Page.WaitForFunctionAsync("() => window.resendsForms");
+        await GoOffline();
+
+        // submit() bypasses forms.js, as a press does before that script has loaded.
+        await Page.Locator("form[data-offline]").EvaluateAsync($"form => form.{method}()");
+
+        await Expect(Page).ToHaveURLAsync("/practice/offline");
+        await Expect(Page.Locator("form.question")).ToBeVisibleAsync();
+    }
+
     [Fact]
     public async Task With_the_server_killed_todays_guides_and_questions_are_done_and_checked_off_later()
     {

@@ -32,7 +32,7 @@ public sealed class ReviewEmailTests(MailingApp app) : IClassFixture<MailingApp>
         Assert.Equal("List-Unsubscribe=One-Click", mail.Headers[HeaderId.ListUnsubscribePost]);
 
         using var off = await app.CreateClient().Submit(TurnOff(mail), "main form");
-        var said = await app.CreateClient().Page(off.Headers.Location!.OriginalString);
+        var said = await off.Page();
         Assert.Equal("Emails are off", said.QuerySelector("h1")!.TextContent);
         Assert.Equal("", (await _browser.Page("/settings")).QuerySelector("input[name=emails]")!.GetAttribute("value"));
         await NothingElseWasSent();
@@ -63,6 +63,21 @@ public sealed class ReviewEmailTests(MailingApp app) : IClassFixture<MailingApp>
         await SendDue(Tomorrow);
 
         await NothingElseWasSent();
+    }
+
+    [Fact]
+    public async Task An_email_client_turns_them_off_with_one_request()
+    {
+        await Register();
+        await Miss();
+        await Want();
+        await SendDue(Tomorrow);
+        var url = $"{TurnOff(await app.Mail())}/now";
+
+        using var off = await app.CreateClient().PostFromAnotherSite(url, ("List-Unsubscribe", "One-Click"));
+
+        Assert.Equal(HttpStatusCode.OK, off.StatusCode);
+        Assert.Equal("", (await _browser.Page("/settings")).QuerySelector("input[name=emails]")!.GetAttribute("value"));
     }
 
     [Fact]

@@ -71,7 +71,7 @@ internal static class Browsing
     {
         using var answer = await browser.Submit($"/quiz/{quiz}", "form.ways", ("mode", mode));
         Assert.Equal(HttpStatusCode.Redirect, answer.StatusCode);
-        return answer.Headers.Location!.OriginalString;
+        return answer.Headers.Location!.PathAndQuery;
     }
 
     /// <summary>Answers a question on its own page, with one try.</summary>

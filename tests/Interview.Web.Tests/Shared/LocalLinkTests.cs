@@ -71,7 +71,7 @@ public sealed class LocalLinkTests(App app)
         const string Plan = "/plans/interview";
         var date = DateOnly.FromDateTime(app.Clock.GetUtcNow().UtcDateTime).AddDays(7);
 
-        using var planned = await _browser.Submit(Plan, $"form[action='{Plan}/start']", ("date", $"{date:O}"));
+        using var planned = await _browser.Submit(Plan, ".interview-form", ("date", $"{date:O}"));
 
         AssertNotice(await _browser.Page(Plan));
     }

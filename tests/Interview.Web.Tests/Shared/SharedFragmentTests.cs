@@ -38,6 +38,6 @@ public sealed class SharedFragmentTests(App app) : IClassFixture<App>
             using var bookmark = await browser.Submit(page, form, ("bookmark", "on"));
         }
 
-        using var read = await browser.Submit("/guides/replication/quorum", ".topic-header form", ("step", "Read"));
+        using var read = await browser.Submit("/guides/replication/quorum", ".topic-header form");
     }
 }

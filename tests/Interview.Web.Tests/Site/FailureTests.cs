@@ -12,7 +12,7 @@ public sealed class FailureTests(App app)
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Theory]
-    [InlineData("/quiz/distributed-systems-30/start")]
+    [InlineData("/quiz/distributed-systems-30")]
     [InlineData("/questions/replication/quorum-overlap")]
     public async Task A_form_that_is_not_ours_is_refused_with_a_page_that_says_what_to_do(string address)
     {
@@ -36,10 +36,7 @@ public sealed class FailureTests(App app)
     [Fact]
     public async Task A_form_about_something_that_is_not_there_finds_no_page()
     {
-
-        using var answer = await _browser.Post(
-            "/quiz/no-such-quiz/start",
-            ("mode", "practice"));
+        using var answer = await _browser.SubmitEarlierForm("/quiz/no-such-quiz", "start", ("mode", "practice"));
 
         Assert.Equal(HttpStatusCode.NotFound, answer.StatusCode);
         Assert.Contains(

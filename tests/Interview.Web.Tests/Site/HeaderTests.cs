@@ -70,7 +70,7 @@ public sealed class HeaderTests(App app)
     [Fact]
     public async Task A_refused_form_carries_it()
     {
-        using var answer = await app.CreateClient().Post("/quiz/distributed-systems-30/start");
+        using var answer = await app.CreateClient().PostFromAnotherSite("/quiz/distributed-systems-30");
 
         Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
         IsProtected(answer);

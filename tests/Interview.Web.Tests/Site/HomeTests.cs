@@ -1,4 +1,5 @@
 using System.Globalization;
+using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Site;
@@ -17,7 +18,7 @@ public sealed class HomeTests(App app) : IClassFixture<App>
 
         using var made = await Start(Date(10), ("level", "Staff"));
 
-        Assert.Equal("/", made.Headers.Location!.OriginalString);
+        Assert.Equal("/", made.Target());
         var today = await _browser.Page("/");
         Assert.Contains("in 10 days", today.QuerySelector(".when")!.TextContent, StringComparison.Ordinal);
         Assert.NotNull((await _browser.Page(Plan)).QuerySelector("input[value=Staff][checked]"));
@@ -37,13 +38,13 @@ public sealed class HomeTests(App app) : IClassFixture<App>
     public async Task Who_comes_back_continues_the_latest_session_by_name()
     {
         await _browser.StartQuiz();
-        using var practice = await _browser.Submit("/practice", "form[action='/practice/start']", ("length", "10"));
+        using var practice = await _browser.Submit("/practice", "form:has([value=start-practice])");
 
         var home = await _browser.Page("/");
 
         var button = home.QuerySelector("main .continue a")!;
         Assert.Equal("Practice: 0 of 10 answered.", button.NextElementSibling!.TextContent.Trim());
-        Assert.Equal(practice.Headers.Location!.OriginalString, button.GetAttribute("href"));
+        Assert.Equal(practice.Target(), button.GetAttribute("href"));
         Assert.Single(home.QuerySelectorAll("main .primary.large"));
     }
 
@@ -53,7 +54,7 @@ public sealed class HomeTests(App app) : IClassFixture<App>
         using var made = await Start(Date(14));
         using var ended = await _browser.Submit("/", "[formaction='/today/end']");
 
-        using var moved = await _browser.Submit(Plan, $"form[action='{Plan}/start']", ("date", Date(30)));
+        using var moved = await _browser.Submit(Plan, ".interview-form", ("date", Date(30)));
 
         var home = await _browser.Page("/");
         Assert.Contains("in 30 days", home.QuerySelector(".when")!.TextContent, StringComparison.Ordinal);
@@ -66,7 +67,7 @@ public sealed class HomeTests(App app) : IClassFixture<App>
         await _browser.Answer("replication/quorum-overlap", ("answer", "0"));
         using var made = await Start(Date(14));
 
-        using var stopped = await _browser.Submit(Plan, $"form[action='{Plan}/stop']");
+        using var stopped = await _browser.Submit(Plan, "form:has([value=stop])");
 
         Assert.Empty((await _browser.Page(Plan)).QuerySelectorAll(".interview-days"));
         Assert.Equal("When is your interview?", (await _browser.Page("/")).QuerySelector("main label")!.TextContent);
@@ -87,5 +88,5 @@ public sealed class HomeTests(App app) : IClassFixture<App>
         DateOnly.FromDateTime(TestClock.Start.Date).AddDays(days).ToString("O", CultureInfo.InvariantCulture);
 
     private Task<HttpResponseMessage> Start(string date, params (string Name, string Value)[] more) =>
-        _browser.Submit(Plan, $"form[action='{Plan}/start']", [("date", date), .. more]);
+        _browser.Submit(Plan, ".interview-form", [("date", date), .. more]);
 }

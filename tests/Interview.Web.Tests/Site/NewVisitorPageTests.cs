@@ -1,4 +1,5 @@
 using System.Net;
+using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Site;
@@ -13,9 +14,9 @@ public sealed class NewVisitorPageTests(App app) : IClassFixture<App>
     {
         foreach (var browser in new[] { app.CreateClient(), app.CreateClient() })
         {
-            using var next = await browser.Submit("/guides/replication/quorum", ".topic-header form", ("step", "Read"));
+            using var next = await browser.Submit("/guides/replication/quorum", ".topic-header form");
 
-            Assert.Equal("/guides/replication/quorum/break", next.Headers.Location?.OriginalString);
+            Assert.Equal("/guides/replication/quorum/break", next.Target());
         }
     }
 

@@ -1,22 +1,24 @@
 using System.Net;
+using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
+using Interview.Web.Tests.Library.Questions;
 
 namespace Interview.Web.Tests.Study;
 
 /// <summary>Adaptive practice and progress in a bank of four questions on one topic.</summary>
 public sealed class PracticeTests(SmallApp app) : IClassFixture<SmallApp>
 {
-    private const string Form = "form[action='/practice/start']";
+    private const string Form = "form:has([value=start-practice])";
 
     [Fact]
     public async Task A_click_leads_to_the_first_question_which_says_why_it_comes_and_not_the_answer()
     {
         var browser = app.CreateClient();
 
-        using var start = await browser.Submit("/practice", Form, ("length", "3"));
+        using var start = await browser.Submit("/practice?length=3", Form);
 
         Assert.Equal(HttpStatusCode.Redirect, start.StatusCode);
-        var page = await browser.Page(start.Headers.Location!.OriginalString);
+        var page = await browser.Page(start.Target()!);
         Assert.StartsWith(
             "Question 1 of 3", page.QuerySelector("main h2")!.TextContent.Trim(), StringComparison.Ordinal);
         Assert.StartsWith(
@@ -25,31 +27,29 @@ public sealed class PracticeTests(SmallApp app) : IClassFixture<SmallApp>
     }
 
     [Theory]
-    [InlineData("module", "nowhere", "Best", "No question matches your choices.")]
-    [InlineData("wish", "OnlyDue", "OnlyDue", "Nothing that matches needs a review now.")]
-    public async Task Where_nothing_fits_no_session_starts_and_the_page_says_what_to_do(
-        string field, string value, string wish, string said)
+    [InlineData("module=own&kind=numeric", "No question matches your choices.")]
+    [InlineData("wish=OnlyDue", "Nothing that matches needs a review now.")]
+    public async Task Where_nothing_fits_no_session_starts_and_the_page_says_what_to_do(string query, string said)
     {
         var browser = app.CreateClient();
+        await browser.Imports("::Lease::Who may write? {=The holder ~Anyone}");
         var sessions = await app.Count("sessions");
 
-        using var start = await browser.Submit("/practice", Form, (field, value));
+        using var start = await browser.Submit($"/practice?{query}", Form);
 
-        Assert.Equal($"/practice?nothing={wish}", start.Headers.Location!.OriginalString);
         Assert.Equal(sessions, await app.Count("sessions"));
-        var page = await browser.Page(start.Headers.Location!.OriginalString);
-        Assert.StartsWith(said, page.QuerySelector("[role=status] p")!.TextContent, StringComparison.Ordinal);
+        Assert.StartsWith(said, (await start.Page()).Read("main [role=alert]"), StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task Names_that_the_bank_does_not_know_are_not_kept()
     {
-        var madeUp = new string('x', 100_000);
+        var madeUp = new string('x', 2000);
 
         using var start = await app.CreateClient().Submit(
-            "/practice", Form, ("module", "replication"), ("module", madeUp), ("kind", "numeric"), ("kind", madeUp));
+            $"/practice?module=replication&module={madeUp}&kind=numeric&kind={madeUp}", Form);
 
-        Assert.StartsWith("/quiz/practice/", start.Headers.Location!.OriginalString, StringComparison.Ordinal);
+        Assert.StartsWith("/quiz/practice/", start.Target(), StringComparison.Ordinal);
         Assert.InRange((long)(await app.Query("SELECT max(length(wishes)) FROM sessions"))!, 1, 1000);
     }
 
@@ -60,9 +60,9 @@ public sealed class PracticeTests(SmallApp app) : IClassFixture<SmallApp>
     [InlineData("wish", "17")]
     public async Task What_no_form_sends_is_taken_for_the_nearest_that_makes_sense(string field, string value)
     {
-        using var start = await app.CreateClient().Submit("/practice", Form, (field, value));
+        using var start = await app.CreateClient().Submit($"/practice?{field}={value}", Form);
 
-        Assert.StartsWith("/quiz/practice/", start.Headers.Location!.OriginalString, StringComparison.Ordinal);
+        Assert.StartsWith("/quiz/practice/", start.Target(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -81,25 +81,24 @@ public sealed class PracticeTests(SmallApp app) : IClassFixture<SmallApp>
     }
 
     [Theory]
-    [InlineData("", "Best 10")]
-    [InlineData("?length=2&module=replication&module=nowhere&wish=Cram", "Cram 2 replication")]
-    [InlineData("?wish=OnlyDue", "OnlyDue 10")]
-    [InlineData("?kind=numeric&length=-5&wish=17", "Best 1 numeric")]
-    public async Task The_URL_fills_in_the_form(string query, string values)
+    [InlineData("", "Practice 10 questions")]
+    [InlineData(
+        "?length=2&module=replication&module=nowhere&wish=Cram",
+        "Practice 2 questions Cramming: only new questions count · Replication · Clear")]
+    [InlineData("?wish=OnlyDue", "Practice 10 questions Only today's reviews · Clear")]
+    [InlineData("?kind=numeric&length=-5&wish=17", "Practice 1 question Number · Clear")]
+    public async Task The_URL_fills_in_the_form(string query, string text)
     {
         var form = (await app.CreateClient().Page($"/practice{query}")).QuerySelector(Form)!;
 
-        Assert.Equal(
-            values.Split(' '),
-            form.QuerySelectorAll("[name=wish], [name=length], [name=module], [name=kind]")
-                .Select(input => input.GetAttribute("value")));
+        Assert.Equal(text, string.Join(' ', form.QuerySelectorAll("button, p").Select(part => part.TextContent)));
     }
 
     [Fact]
     public async Task Practice_counts_the_questions_that_running_practice_will_have()
     {
         var browser = app.CreateClient();
-        using var start = await browser.Submit("/practice", Form, ("length", "3"));
+        using var start = await browser.Submit("/practice?length=3", Form);
 
         var page = await browser.Page("/practice");
 

@@ -112,8 +112,7 @@ public sealed class QuestionListTests(AppWithClock app) : PlanTest(app)
 
     private static string GetId(string url) => url.Split('?')[0]["/questions/".Length..];
 
-    private Task<string> Practice(string list) =>
-        Send(list, "form[action='/practice/list']", ("list", list));
+    private Task<string> Practice(string list) => Send(list, "form:has([value=practice-list])");
 
     /// <summary>Lists all pages of a list, without its coding exercises.</summary>
     private async Task<List<string>> ListIds(string list)

@@ -44,6 +44,10 @@ public sealed partial class ExercisePage
     [SupplyParameterFromForm(Name = "code")]
     private string? SentCode { get; set; }
 
+    /// <summary>The shared or earlier code that the learner has asked for. It isn't judged again for that.</summary>
+    [SupplyParameterFromForm(FormName = ReplaceCodeForm.Name, Name = "code")]
+    private string? Replacement { get; set; }
+
     /// <summary>Set by the script, which has saved the draft itself.</summary>
     [SupplyParameterFromForm(Name = "scripted")]
     private string? Scripted { get; set; }

@@ -59,31 +59,31 @@ public sealed partial class PracticeCard(PracticeCards cards, VisitorAccounts vi
     [CascadingParameter]
     private HttpContext Context { get; set; } = null!;
 
-    [SupplyParameterFromForm(Name = "content")]
+    [SupplyParameterFromForm(FormName = "practice", Name = "content")]
     private string? ContentHash { get; set; }
 
-    [SupplyParameterFromForm(Name = "answer")]
+    [SupplyParameterFromForm(FormName = "practice", Name = "answer")]
     private string[]? Parts { get; set; }
 
-    [SupplyParameterFromForm(Name = RubricInput.PointsName)]
+    [SupplyParameterFromForm(FormName = "practice", Name = RubricInput.PointsName)]
     private string[]? Points { get; set; }
 
-    [SupplyParameterFromForm(Name = CheckRow.OtherWayName)]
+    [SupplyParameterFromForm(FormName = "practice", Name = CheckRow.OtherWayName)]
     private string[]? OtherWay { get; set; }
 
-    [SupplyParameterFromForm(Name = RubricInput.ComparedName)]
+    [SupplyParameterFromForm(FormName = "practice", Name = RubricInput.ComparedName)]
     private string? Compared { get; set; }
 
-    [SupplyParameterFromForm(Name = "tried")]
+    [SupplyParameterFromForm(FormName = "practice", Name = "tried")]
     private string[]? Tried { get; set; }
 
-    [SupplyParameterFromForm(Name = "hints")]
+    [SupplyParameterFromForm(FormName = "practice", Name = "hints")]
     private string? Hints { get; set; }
 
-    [SupplyParameterFromForm(Name = "help")]
+    [SupplyParameterFromForm(FormName = "practice", Name = "help")]
     private string? Help { get; set; }
 
-    [SupplyParameterFromForm(Name = "certainty")]
+    [SupplyParameterFromForm(FormName = "practice", Name = "certainty")]
     private string? ConfidenceText { get; set; }
 
     private Confidence? Confidence => FormText.ParseInt(ConfidenceText) is int level and >= 1 and <= 3
@@ -116,20 +116,20 @@ public sealed partial class PracticeCard(PracticeCards cards, VisitorAccounts vi
         }
     }
 
-    private async Task Submit()
+    private async Task<Result<NextPage>> Submit()
     {
         if (ContentHash != Question.ContentHash)
         {
             _notice = QuizNotice.CreateWarning(
                 "This question has changed since you opened it. Please answer the new version.");
-            return;
         }
-
-        // The page was opened before the answer that it now shows, such as in another tab.
-        if (!_item.IsAnswered)
+        else if (!_item.IsAnswered) // Another tab, or an earlier try of this press, may have answered it.
         {
             await AnswerOrGetHelp();
         }
+
+        StateHasChanged();
+        return NextPage.InPlace;
     }
 
     private async Task AnswerOrGetHelp()
@@ -219,17 +219,10 @@ public sealed partial class PracticeCard(PracticeCards cards, VisitorAccounts vi
 
     private async Task Save(string? submitted)
     {
-        var answer = new CardAnswer(submitted, _item.Hints, submitted is null ? null : Confidence);
-        _learner = await Context.EnsureVisitor(visitors);
-        if (Context.Request.FindPressId(_learner.Value) is { } press)
-        {
-            // The browser may send this press again, as it does an answer that was given offline.
-            var attempt = new OfflineAttempt(press, Previous: null, TimeSpan.Zero);
-            await cards.AnswerOffline(_learner.Value, Question, answer, attempt);
-        }
-        else
-        {
-            await cards.Answer(_learner.Value, Question, answer);
-        }
+        var learner = await Context.EnsureVisitor(visitors);
+        _learner = learner;
+        var confidence = submitted is null ? null : Confidence;
+        var answer = new CardAnswer(submitted, _item.Hints, confidence, Context.Request.FindPressId(learner));
+        await cards.Answer(learner, Question, answer);
     }
 }

@@ -14,7 +14,4 @@ internal static class TopicUrls
 
     /// <summary>Gets the URL of a step that's neither a question nor a take.</summary>
     public static string GetStep(string topic, StepKind step) => $"{Get(topic)}/{step.ToString().ToLowerInvariant()}";
-
-    /// <summary>Gets the URL that a form posts to, to go on to a topic's next step.</summary>
-    public static string GetContinue(string topic) => $"/topics/{topic}/continue";
 }

@@ -19,6 +19,7 @@ using Interview.Web.Library.Questions;
 using Interview.Web.Library.Questions.Own;
 using Interview.Web.Library.Scenarios;
 using Interview.Web.Library.Search;
+using Interview.Web.Library.Topics;
 using Interview.Web.Shared;
 using Interview.Web.Shared.Content;
 using Interview.Web.Shared.Drafts;
@@ -40,7 +41,6 @@ using Interview.Web.Study.InterviewDay;
 using Interview.Web.Study.Offline;
 using Interview.Web.Study.Plans;
 using Interview.Web.Study.Practice;
-using Interview.Web.Study.Quizzes;
 using Interview.Web.Study.Reminders;
 using Interview.Web.Study.Today;
 using Interview.Web.Study.Topics;
@@ -79,6 +79,7 @@ internal static class AppFeatures
             .AddScoped<QuestionListReader>()
             .AddScoped<VisitorMistakes>()
             .AddScoped<VisitorTopics>()
+            .AddScoped<ITopicNavigator, TopicNavigator>()
             .AddScoped<VisitorDay>()
             .AddScoped<ITodayList>(provider => provider.GetRequiredService<VisitorDay>())
             .AddSingleton<ProblemReportLimiter>()
@@ -90,9 +91,7 @@ internal static class AppFeatures
         // The API takes a key instead of a cookie. Everything else has to come from this site's own pages.
         app.MapTeamApi();
         var routes = app.MapGroup("").WithMetadata(new RequireAntiforgeryTokenAttribute());
-        routes.MapQuizStart();
         routes.MapDrafts();
-        routes.MapCode();
         routes.MapOutageSafeEndpoints();
         routes.MapAccounts();
         routes.MapDataExport();
@@ -106,7 +105,6 @@ internal static class AppFeatures
         routes.MapHiring();
         routes.MapOwnImages();
         ExplainEndpoints.MapExplain(routes);
-        InterviewPlanEndpoints.MapInterviewPlan(routes);
         UnsubscribeEndpoints.Map(routes);
     }
 
@@ -115,8 +113,7 @@ internal static class AppFeatures
         routes.MapPracticeStart();
         routes.MapGet("/practice/due", IResult () => new RazorComponentResult<DueReviewsBadge>());
         routes.MapToday();
-        routes.MapTopics();
-        routes.MapInterviewDay();
+        routes.MapDebriefPreview();
         routes.MapOfflineAnswers();
         routes.MapPlanCalendar();
     }

@@ -1,16 +1,21 @@
+using Interview.Data.Visitors;
 using Interview.Mocks.Sessions;
 using Interview.Practice.Coaching;
 using Interview.Practice.Planning;
 using Interview.Questions;
 using Interview.Web.Shared.Controls;
+using Interview.Web.Shared.Forms;
+using Interview.Web.Shared.Visitors;
 using Interview.Web.Study.Today;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Study.Plans;
 
 /// <summary>Fills the form from the learner's plan, or else from a preset.</summary>
-public sealed partial class InterviewPlanForm(QuestionBank bank, TimeProvider time)
+public sealed partial class InterviewPlanForm(QuestionBank bank, VisitorAccounts visitors, TimeProvider time)
 {
+    internal const string Name = "plan";
+
     private const int DefaultDays = 14;
 
     private static readonly Weekdays[] Days =
@@ -20,10 +25,11 @@ public sealed partial class InterviewPlanForm(QuestionBank bank, TimeProvider ti
     ];
 
     private DateOnly _today;
-    private DateOnly? _date;
-    private int _minutes;
-    private Weekdays _week;
     private StudyPlan? _preset;
+    private PlanFields _fields = null!;
+
+    /// <summary>The settings of the learner's plan, or null if they have none.</summary>
+    private PlanFields? _stored;
 
     /// <summary>The preset to select, or null for the learner's own.</summary>
     [Parameter] public StudyPlan? Preset { get; set; }
@@ -35,6 +41,9 @@ public sealed partial class InterviewPlanForm(QuestionBank bank, TimeProvider ti
     [Parameter] public bool IsAside { get; set; }
 
     [CascadingParameter] private DailyPlan? Day { get; set; }
+    [CascadingParameter] private HttpContext Context { get; set; } = null!;
+    [SupplyParameterFromForm(FormName = Name, Name = "")] private PlanFields? Sent { get; set; }
+    [Inject] private InterviewPlans Plans { get; set; } = null!;
 
     private static IEnumerable<SelectOption> Rounds =>
         Enum.GetValues<RoundKind>().Select(round => new SelectOption($"{round}", DayText.GetTitle(round)));
@@ -51,8 +60,6 @@ public sealed partial class InterviewPlanForm(QuestionBank bank, TimeProvider ti
     /// <summary>Presets aren't offered, but someone who came by a preset's URL can follow it, or leave it.</summary>
     private IEnumerable<SelectOption> PresetOptions => [new("", "Most asked first"), new(_preset!.Slug, _preset.Title)];
 
-    private string[] SelectedDays => [.. Days.Where(day => _week.HasFlag(day)).Select(day => $"{day}")];
-
     /// <inheritdoc/>
     protected override void OnParametersSet()
     {
@@ -60,15 +67,37 @@ public sealed partial class InterviewPlanForm(QuestionBank bank, TimeProvider ti
         _preset = Preset ?? bank.FindPreset(Day?.Plan?.Plan);
         if (Day is { HasSchedule: true, Plan: { } plan })
         {
-            _date = Day.Upcoming.Min(date => (DateOnly?)date);
-            _minutes = Day.Goal.Minutes;
-            _week = plan.Dates.Week;
+            var nearest = Day.Upcoming.Select(PlanLog.FormatDate).FirstOrDefault();
+            _stored = CreateFields(nearest, Day.Goal.Minutes, plan.Dates.Week, bank.FindPreset(plan.Plan));
+            _fields = Sent ?? CreateFields(nearest, Day.Goal.Minutes, plan.Dates.Week, _preset);
             return;
         }
 
-        _date = SuggestDate();
-        _minutes = _preset?.GetMinutes() ?? Goal.UsualDay;
-        _week = _preset?.GetWeekdays() ?? Weekdays.All;
+        var minutes = _preset?.GetMinutes() ?? Goal.UsualDay;
+        var week = _preset?.GetWeekdays() ?? Weekdays.All;
+        _fields = Sent ?? CreateFields(PlanLog.FormatDate(SuggestDate()), minutes, week, _preset);
+    }
+
+    private PlanFields CreateFields(string? date, int minutes, Weekdays week, StudyPlan? preset) => new()
+    {
+        Date = date,
+        Round = $"{Day?.Log.Round ?? PlanLog.DefaultRound}",
+        Level = $"{Day?.Level ?? InterviewLevel.Senior}",
+        Minutes = $"{minutes}",
+        Week = [.. Days.Where(day => week.HasFlag(day)).Select(day => $"{day}")],
+        Preset = preset?.Slug,
+    };
+
+    private async Task<Result<NextPage>> Save()
+    {
+        var sent = Sent ?? new PlanFields();
+        var result = (_stored is null ? sent : sent.KeepUntouched(_stored, Context.Request)).Parse(Plans, bank);
+        if (result is PlanSettings chosen)
+        {
+            await Plans.Start(await Context.EnsureVisitor(visitors), chosen);
+        }
+
+        return result.ThenShow("/");
     }
 
     private DateOnly SuggestDate()

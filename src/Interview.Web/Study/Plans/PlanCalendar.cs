@@ -11,23 +11,11 @@ namespace Interview.Web.Study.Plans;
 /// <summary>Serves a study plan as a calendar file, with one event per day that has only titles and links.</summary>
 internal static class PlanCalendar
 {
-    public const string RenewUrl = InterviewPlanEndpoints.Url + "/calendar";
-
     /// <summary>Six hours, as an ISO 8601 duration.</summary>
     private const string RefreshInterval = "PT6H";
 
-    public static void MapPlanCalendar(this IEndpointRouteBuilder routes)
-    {
+    public static void MapPlanCalendar(this IEndpointRouteBuilder routes) =>
         routes.MapGet("/plans/calendar/{key}.ics", GetCalendar);
-        routes.MapPost(RenewUrl, RenewKey);
-    }
-
-    private static Task<IResult> RenewKey(PlanCalendars calendars, HttpContext context) =>
-        context.RunWithDay(async day =>
-        {
-            await calendars.Renew(day.User);
-            return $"{InterviewPlanEndpoints.Url}#calendar-heading";
-        });
 
     /// <summary>The calendar of a stopped plan has no events.</summary>
     private static async Task<IResult> GetCalendar(
@@ -43,7 +31,7 @@ internal static class PlanCalendar
         context.Response.Headers.CacheControl = "private, no-cache";
         var site = new Uri($"{context.Request.Scheme}://{context.Request.Host}");
         var events = day.HasSchedule ? day.Days.Select(list => CreateEvent(day, list, words, site)) : [];
-        return TypedResults.Text(Serialize(InterviewPlanEndpoints.Title, events), "text/calendar; charset=utf-8");
+        return TypedResults.Text(Serialize(InterviewPlans.Title, events), "text/calendar; charset=utf-8");
     }
 
     private static string Serialize(string title, IEnumerable<CalendarEvent> entries)
@@ -62,7 +50,7 @@ internal static class PlanCalendar
         Uid = $"{day.Plan!.Id:n}-{day.GetDayNumber(list.Day)}@interview",
         Summary = $"{words.GetTitle(day, list)} ({Math.Round(list.Minutes)} min)",
         Description = $"Your plan: {site}",
-        Url = new Uri(site, $"{InterviewPlanEndpoints.Url}#day-{day.GetDayNumber(list.Day)}"),
+        Url = new Uri(site, $"{InterviewPlans.Url}#day-{day.GetDayNumber(list.Day)}"),
         Start = new CalDateTime(list.Day),
         End = new CalDateTime(list.Day.AddDays(1)),
         Transparency = TransparencyType.Transparent,

@@ -4,52 +4,17 @@ using Interview.Practice.Choosing;
 using Interview.Questions;
 using Interview.Web.Library.Bookmarks;
 using Interview.Web.Library.Questions;
-using Interview.Web.Shared;
 using Interview.Web.Shared.Visitors;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Study.Practice;
 
-/// <summary>Handles the forms that start a practice session.</summary>
+/// <summary>Handles the form that starts a practice session on some topics.</summary>
 internal static class PracticeEndpoints
 {
-    /// <summary>The default number of questions in a session.</summary>
-    public const int DefaultLength = 10;
-
     public static void MapPracticeStart(this IEndpointRouteBuilder routes)
     {
-        routes.MapPost("/practice/start", Start);
-        routes.MapPost("/practice/list", StartOnList);
         routes.MapPost("/practice/topics", StartOnTopics);
-    }
-
-    private static async Task<IResult> StartOnList(
-        [FromForm] string? list,
-        QuestionListReader lists,
-        VisitorProgress progress,
-        CurrentLearner learner,
-        QuestionPicker picker,
-        VisitorAccounts visitors,
-        HttpContext context)
-    {
-        var found = await lists.Load(lists.Parse(list ?? ""));
-        var listUrl = found.Query.GetPageUrl(1);
-        var questions = found.ChooseToPractice(await progress.Skills);
-        if (questions.Count == 0)
-        {
-            return TypedResults.LocalRedirect(listUrl);
-        }
-
-        var options = new PracticeOptions(Wish.Best, questions.Count, Subjects: [], Kinds: [])
-        {
-            Questions = [.. questions.Select(question => question.Id)],
-            ReturnUrl = listUrl,
-            Title = found.TopicTitle ?? "Practice",
-        };
-        var asksConfidence = await learner.GetState() is { Settings.AsksConfidence: true };
-        var session = await picker.Start(await context.EnsureVisitor(visitors), options, asksConfidence);
-        return TypedResults.LocalRedirect(session is null ? listUrl : $"/quiz/{PracticeSessions.Slug}/{session}");
     }
 
     /// <summary>Starts a session that takes turns between some topics, as each topic's own list would ask it.</summary>
@@ -74,7 +39,7 @@ internal static class PracticeEndpoints
 
         var questions = ranked.OrderBy(entry => entry.Index).Select(entry => entry.Item.Id)
             .Distinct(StringComparer.Ordinal)
-            .Take(DefaultLength)
+            .Take(QuestionPicker.DefaultLength)
             .ToList();
         var options = new PracticeOptions(Wish.Best, Math.Max(1, questions.Count), Subjects: [], Kinds: [])
         {
@@ -83,49 +48,13 @@ internal static class PracticeEndpoints
         };
         if (questions.Count == 0)
         {
-            return RedirectToNoQuestions(options);
+            return TypedResults.LocalRedirect("/practice");
         }
 
         var asksConfidence = await learner.GetState() is { Settings.AsksConfidence: true };
         var session = await picker.Start(await context.EnsureVisitor(visitors), options, asksConfidence);
         return session is null
-            ? RedirectToNoQuestions(options)
+            ? TypedResults.LocalRedirect("/practice")
             : TypedResults.LocalRedirect($"/quiz/{PracticeSessions.Slug}/{session}");
     }
-
-    private static async Task<IResult> Start(
-        [FromForm(Name = "module")] string[] subject,
-        [FromForm] string[] kind,
-        [FromForm] string? wish,
-        [FromForm] string? length,
-        [FromForm(Name = "certainty")] string? confidence,
-        QuestionPicker picker,
-        VisitorAccounts visitors,
-        HttpContext context)
-    {
-        var options = picker.ParseOptions(
-            await picker.ListQuestions(context.User.GetVisitorId()),
-            wish,
-            FormText.ParseInt(length) ?? DefaultLength,
-            subject,
-            kind);
-        var areSubjectsUnknown = subject.Length > 0 && options.Subjects.IsEmpty;
-        var areKindsUnknown = kind.Length > 0 && options.Kinds.IsEmpty;
-        if (areSubjectsUnknown || areKindsUnknown)
-        {
-            return RedirectToNoQuestions(options);
-        }
-
-        var user = await context.EnsureVisitor(visitors);
-        var session = await picker.Start(user, options, asksConfidence: confidence == "on");
-        if (session is null)
-        {
-            return RedirectToNoQuestions(options);
-        }
-
-        return TypedResults.LocalRedirect($"/quiz/{PracticeSessions.Slug}/{session}");
-    }
-
-    private static RedirectHttpResult RedirectToNoQuestions(PracticeOptions options) =>
-        TypedResults.LocalRedirect($"/practice?nothing={options.Wish}");
 }

@@ -23,6 +23,9 @@ internal sealed class QuestionPicker(
     DayReader days,
     TimeProvider time)
 {
+    /// <summary>The default number of questions in a session.</summary>
+    public const int DefaultLength = 10;
+
     /// <summary>The placeholder subject for a learner's own questions.</summary>
     public static readonly Subject OwnQuestionsSubject = new(OwnQuestions.SubjectSlug, "Your questions");
 
@@ -66,7 +69,7 @@ internal sealed class QuestionPicker(
     }
 
     /// <summary>
-    /// Parses the options from a form or URL. The input is untrusted, so only names that questions have are kept.
+    /// Parses the options from a URL. The input is untrusted, so only names that questions have are kept.
     /// </summary>
     public PracticeOptions ParseOptions(
         ImmutableArray<Question> questions,

@@ -20,6 +20,7 @@ public sealed partial class QuizPage
     /// <summary>With <c>exam</c>, the button for a timed sitting is the primary one.</summary>
     [SupplyParameterFromQuery] public string? Mode { get; set; }
 
+    [CascadingParameter] private HttpContext Context { get; set; } = null!;
     [Inject] private QuestionBank Bank { get; set; } = null!;
     [Inject] private QuizSessions Sessions { get; set; } = null!;
     [Inject] private CurrentLearner Learner { get; set; } = null!;
@@ -37,7 +38,9 @@ public sealed partial class QuizPage
     protected override async Task OnInitializedAsync()
     {
         _quiz = Bank.FindQuiz(Slug);
-        if (_quiz is null)
+
+        // The form always leads to another page, so it doesn't wait for the scores.
+        if (_quiz is null || HttpMethods.IsPost(Context.Request.Method))
         {
             return;
         }

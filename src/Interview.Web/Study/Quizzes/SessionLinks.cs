@@ -27,7 +27,7 @@ internal static class SessionLinks
         { Wishes.ReturnUrl: { } url } => (url, "Keep practicing"),
         { Wishes.Questions.IsEmpty: false } => ("/", "Back to Today"),
         { Quiz: PracticeSessions.Slug } => ("/practice", "Keep practicing"),
-        { Quiz: PlanSlug } => (InterviewPlanEndpoints.Url, "Back to your plan"),
+        { Quiz: PlanSlug } => (InterviewPlans.Url, "Back to your plan"),
         { Quiz: var slug } when TrialRuns.IsTrial(slug) => ($"/quiz/{slug}", "Back to the question set"),
         _ => ($"/quiz/{session.Quiz}", "Back to the quiz"),
     };

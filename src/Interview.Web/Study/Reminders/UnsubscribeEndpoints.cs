@@ -26,16 +26,20 @@ internal sealed class UnsubscribeEndpoints(IDataProtectionProvider protection, R
     /// <summary>Gets the URL of a learner's unsubscribe page.</summary>
     public string GetUrl(Guid user) => PageUrlPrefix + _protector.Protect(user.ToString("n"));
 
-    private async Task<IResult> Unsubscribe(string key)
+    /// <summary>Turns off the emails of the learner whom the key names.</summary>
+    public async Task<Result<Done>> TurnOff(string key)
     {
         if (!TryReadKey(key, out var user))
         {
-            return TypedResults.NotFound();
+            return new Refusal.Invalid("This link is incomplete. Copy the whole URL, or turn emails off in Settings.");
         }
 
         await reminders.TurnOff(user);
-        return TypedResults.LocalRedirect($"{PageUrlPrefix}{key}?done=yes");
+        return new Done();
     }
+
+    private async Task<IResult> Unsubscribe(string key) =>
+        await TurnOff(key) is Done ? TypedResults.Ok() : TypedResults.NotFound();
 
     private bool TryReadKey(string key, out Guid user)
     {

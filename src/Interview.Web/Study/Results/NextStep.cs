@@ -20,6 +20,6 @@ internal sealed record NextStep(string Url, string Text)
 
         return day is { HasSchedule: true }
             ? new NextStep("/", "Go to today's plan")
-            : new NextStep(InterviewPlanEndpoints.Url, "Make a study plan");
+            : new NextStep(InterviewPlans.Url, "Make a study plan");
     }
 }

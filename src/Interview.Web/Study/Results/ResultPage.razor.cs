@@ -7,6 +7,7 @@ using Interview.Playback.Formatting;
 using Interview.Web.Library.Questions;
 using Interview.Web.Shared;
 using Interview.Web.Shared.Controls;
+using Interview.Web.Shared.Forms;
 using Interview.Web.Shared.Visitors;
 using Interview.Web.Study.Quizzes;
 using Interview.Web.Study.Scores;
@@ -123,15 +124,13 @@ public sealed partial class ResultPage(QuizSessions sessions, SessionCode code, 
         }
     }
 
-    private async Task SaveLevel()
+    private async Task<Result<NextPage>> SaveLevel()
     {
-        if (_comparison is null || FormText.ParseEnum<InterviewLevel>(ChosenLevel) is not { } level)
+        if (_comparison is not null && FormText.ParseEnum<InterviewLevel>(ChosenLevel) is { } level)
         {
-            return;
+            await settings.Save(_user, await settings.Get(_user) with { Level = level });
         }
 
-        var current = await settings.Get(_user);
-        await settings.Save(_user, current with { Level = level });
-        _comparison = _comparison with { Level = level };
+        return NextPage.Same;
     }
 }

@@ -21,6 +21,6 @@ internal static class TodayServices
             .AddSingleton<PlanLogWriter>()
             .AddScoped<IFinishedDayKeeper, FinishedDayKeeper>()
             .AddPerBank<DayNavigator>()
-            .AddPerBank<InterviewPlanEndpoints>()
+            .AddPerBank<InterviewPlans>()
             .AddPerBank<DebriefQuestions>();
 }

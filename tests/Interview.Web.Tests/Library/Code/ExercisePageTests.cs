@@ -4,6 +4,7 @@ using AngleSharp.Html.Dom;
 using Interview.Questions;
 using Interview.Questions.Kinds.Code;
 using Interview.Web.Shared.Scheduling;
+using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -126,11 +127,11 @@ public sealed class ExercisePageTests(App app) : IClassFixture<App>
 
         var shared = await friend.Page(link);
         var before = await friend.Page(Address);
-        using var replaced = await friend.Submit(link, "form[action$='/edit']");
+        using var replaced = await friend.Submit(link, "form:has([value=replace-code])");
 
         Assert.Equal(Text(judged, "code-run"), Text(shared, "code-run"));
         Assert.Equal(Exercise.Start, CodeIn(before));
-        Assert.Equal(code, CodeIn(await friend.Page(replaced.Headers.Location!.OriginalString)));
+        Assert.Equal(code, CodeIn(await friend.Page(replaced.Target()!)));
         Assert.Contains("cut off", Text(await friend.Page(link[..^9]), ".callout"), StringComparison.Ordinal);
     }
 

@@ -11,7 +11,7 @@ public sealed class OwnQuestionPageTests(SmallApp app) : IClassFixture<SmallApp>
 {
     private const string Lease = "::Lease::Who may write? {=The holder ~Anyone#Then two could write.}";
 
-    private const string Delete = "main form.own";
+    private const string Delete = "#delete";
 
     private readonly HttpClient _browser = app.CreateClient();
 
@@ -36,8 +36,8 @@ public sealed class OwnQuestionPageTests(SmallApp app) : IClassFixture<SmallApp>
     {
         var question = Assert.Single(await _browser.Imports(Lease));
 
-        using var start = await _browser.Submit("/practice", "form[action='/practice/start']", ("module", "own"));
-        var session = await _browser.Page(start.Headers.Location!.OriginalString);
+        using var start = await _browser.Submit("/practice?module=own", "form:has([value=start-practice])");
+        var session = await _browser.Page(start.Target()!);
         Assert.Equal("Who may write?", session.QuerySelector(".prompt")!.TextContent.Trim());
 
         using var answered = await _browser.Submit(question, "main form", ("answer", "0"));
@@ -50,8 +50,8 @@ public sealed class OwnQuestionPageTests(SmallApp app) : IClassFixture<SmallApp>
     public async Task An_answer_to_an_own_question_counts_in_the_result()
     {
         await _browser.Imports(Lease);
-        using var start = await _browser.Submit("/practice", "form[action='/practice/start']", ("module", "own"));
-        var address = start.Headers.Location!.OriginalString;
+        using var start = await _browser.Submit("/practice?module=own", "form:has([value=start-practice])");
+        var address = start.Target()!;
         await AnswerWrongly(Guid.Parse(address.Split('/')[^1]));
         await app.Finish(address);
 
@@ -129,6 +129,22 @@ public sealed class OwnQuestionPageTests(SmallApp app) : IClassFixture<SmallApp>
         Assert.Equal("It's: <b>", page.QuerySelector("h1")!.TextContent);
         Assert.Contains("<script>", page.QuerySelector(".prompt")!.TextContent, StringComparison.Ordinal);
         Assert.Null(page.QuerySelector(".prompt script"));
+    }
+
+    [Fact]
+    public async Task An_edit_changes_only_the_fields_that_were_touched()
+    {
+        var question = Assert.Single(await _browser.Imports(Lease));
+        var edit = $"{question}/edit";
+        var older = await _browser.Page(edit);
+        var (shown, body) = (older.QuerySelector("[name=_shown]")!, older.QuerySelector("[name=body]")!.TextContent);
+        using var renamed = await _browser.Submit(edit, "main form", ("title", "Renamed"), ("body", body));
+
+        using var reworded = await _browser.Submit(
+            edit, "main form", ("_shown", shown.GetAttribute("value")!), ("title", "Lease"), ("body", $"Now: {body}"));
+
+        var page = await _browser.Page(question);
+        Assert.Equal(("Renamed", "Now: Who may write?"), (page.Read("h1"), page.Read(".prompt")));
     }
 
     [Fact]

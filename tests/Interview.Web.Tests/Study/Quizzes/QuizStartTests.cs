@@ -1,5 +1,6 @@
 using System.Net;
 using Interview.Data.Sessions;
+using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -14,7 +15,7 @@ public sealed class QuizStartTests(App app)
 
     [Theory]
     [InlineData(Quiz, "form.ways", "of 30")]
-    [InlineData("/practice", "form[action='/practice/start']", "of 10")]
+    [InlineData("/practice", "form:has([value=start-practice])", "of 10")]
     [InlineData("/quiz/exam", "form.ways", "of 30")]
     public async Task A_click_leads_to_the_first_question(string from, string form, string length)
     {
@@ -25,7 +26,7 @@ public sealed class QuizStartTests(App app)
 
         Assert.Equal(HttpStatusCode.Redirect, start.StatusCode);
         Assert.Equal(before + 1, await app.Count("sessions"));
-        var page = await browser.Page(start.Headers.Location!.OriginalString);
+        var page = await browser.Page(start.Target()!);
         var heading = page.QuerySelector("main h2")!.TextContent.Trim();
         Assert.StartsWith($"Question 1 {length}", heading, StringComparison.Ordinal);
         Assert.NotEmpty(page.QuerySelector(".prompt")!.TextContent.Trim());
@@ -35,7 +36,7 @@ public sealed class QuizStartTests(App app)
     [Theory]
     [InlineData(Quiz, "form.ways")]
     [InlineData("/quiz/exam", "form.ways")]
-    [InlineData("/practice", "form[action='/practice/start']")]
+    [InlineData("/practice", "form:has([value=start-practice])")]
     public async Task Continue_is_the_first_button_and_the_only_filled_one(string address, string form)
     {
         var browser = app.CreateClient();
@@ -45,7 +46,7 @@ public sealed class QuizStartTests(App app)
 
         var first = page.QuerySelector("main :is(button, .button)")!;
         Assert.Equal("Continue", first.TextContent);
-        Assert.Equal(start.Headers.Location!.OriginalString, first.GetAttribute("href"));
+        Assert.Equal(start.Target(), first.GetAttribute("href"));
         Assert.Same(first, Assert.Single(page.QuerySelectorAll("main .primary")));
     }
 
@@ -57,9 +58,9 @@ public sealed class QuizStartTests(App app)
 
         using var second = await browser.Submit(address, "form.ways", ("replaces", ""));
 
-        var page = await browser.Page(second.Headers.Location!.OriginalString);
+        var page = await browser.Page(second.Target()!);
         var continued = page.QuerySelector(".ways .primary")!.GetAttribute("href");
-        Assert.Equal(first.Headers.Location!.OriginalString, continued);
+        Assert.Equal(first.Target(), continued);
     }
 
     [Theory, InlineData("practice"), InlineData("exam")]
@@ -82,8 +83,8 @@ public sealed class QuizStartTests(App app)
     public async Task The_result_of_practice_says_Practice_once()
     {
         var browser = app.CreateClient();
-        using var start = await browser.Submit("/practice", "form[action='/practice/start']");
-        var session = start.Headers.Location!.OriginalString;
+        using var start = await browser.Submit("/practice", "form:has([value=start-practice])");
+        var session = start.Target()!;
         await app.Finish(session);
 
         Assert.Equal("Practice", (await browser.Page($"{session}/result")).Read(".result-head .aside"));
@@ -128,7 +129,7 @@ public sealed class QuizStartTests(App app)
         await browser.Page(Quiz);
         var (users, sessions) = (await app.Count("users"), await app.Count("sessions"));
 
-        using var answer = await browser.PostFromAnotherSite($"{Quiz}/start", ("mode", "practice"));
+        using var answer = await browser.PostFromAnotherSite(Quiz, ("_handler", "start"), ("mode", "practice"));
 
         Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
         Assert.Equal((users, sessions), (await app.Count("users"), await app.Count("sessions")));
@@ -141,7 +142,7 @@ public sealed class QuizStartTests(App app)
     [InlineData("/questions/replication/quorum-overlap?answer=0&_handler=practice")]
     [InlineData("/scenarios/quorum?said=both")]
     [InlineData(Quiz)]
-    [InlineData($"{Quiz}/start?mode=exam")]
+    [InlineData($"{Quiz}?mode=exam&_handler=start")]
     [InlineData("/progress")]
     public async Task Reading_makes_no_visitor_and_no_session(string address)
     {

@@ -16,7 +16,7 @@ public sealed class RunningSessionTests(AppWithClock app) : PlanTest(app)
         App.Pass(TimeSpan.FromMinutes(1));
         const string List = "/questions?topic=replication/quorum";
 
-        using var practice = await Browser.Submit(List, "form[action='/practice/list']", ("list", List));
+        using var practice = await Browser.Submit(List, "form:has([value=practice-list])");
 
         Assert.StartsWith("/quiz/practice/", practice.Target(), StringComparison.Ordinal);
         var shown = await Browser.Page(page);
@@ -29,11 +29,11 @@ public sealed class RunningSessionTests(AppWithClock app) : PlanTest(app)
     public async Task Practice_that_was_set_up_stays_listed_after_practicing_a_topic(string page)
     {
         await Browser.StartQuiz();
-        using var own = await Browser.Submit("/practice", "form[action='/practice/start']");
+        using var own = await Browser.Submit("/practice", "form:has([value=start-practice])");
         App.Pass(TimeSpan.FromMinutes(1));
         const string List = "/questions?topic=replication/quorum";
 
-        using var list = await Browser.Submit(List, "form[action='/practice/list']", ("list", List));
+        using var list = await Browser.Submit(List, "form:has([value=practice-list])");
 
         Assert.NotNull((await Browser.Page(page)).QuerySelector($".continue a[href='{own.Target()}']"));
     }

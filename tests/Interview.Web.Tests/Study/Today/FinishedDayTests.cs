@@ -32,7 +32,7 @@ public sealed class FinishedDayTests(AppWithClock app) : PlanTest(app)
         var other = App.CreateClient();
         var quiz = await other.StartQuiz(mode: "exam");
         await (await Student.FindOwner(App, quiz)).TakeExam(quiz, wrong: 20);
-        using var planned = await other.Submit(Plan, $"form[action='{Plan}/start']", ("date", In(4)));
+        using var planned = await other.Submit(Plan, ".interview-form", ("date", In(4)));
         App.Pass(TimeSpan.FromMinutes(5));
         var student = await Start(10);
         var email = await Browser.Register();

@@ -28,7 +28,7 @@ public sealed class InterviewDayTests(AppWithClock app) : PlanTest(app)
             home.QuerySelectorAll(".sheet h2").Select(Text));
         Assert.Equal(10, home.QuerySelectorAll(".sheet tbody tr").Length);
         Assert.Null(home.QuerySelector("header .due"));
-        var warmUp = await student.GetSession(await Send("/", "form[action$='warm-up']"));
+        var warmUp = await student.GetSession(await Send("/", "form:has([value=warm-up])"));
         Assert.Equal(Wish.Cram, warmUp.Wishes!.Wish);
     }
 
@@ -64,7 +64,7 @@ public sealed class InterviewDayTests(AppWithClock app) : PlanTest(app)
         var paused = await Home();
         Assert.Equal("Reviews are paused", Text(paused.QuerySelector("h1")));
         Assert.Null(paused.QuerySelector("header .due"));
-        await Send("/", "form[action$='pause']", ("paused", "no"));
+        await Send("/", ".paused form");
         Assert.StartsWith("now: Review", (await List())[0], StringComparison.Ordinal);
         Assert.DoesNotContain(await List(), line => line.Contains("new topic", StringComparison.Ordinal));
     }
@@ -72,26 +72,30 @@ public sealed class InterviewDayTests(AppWithClock app) : PlanTest(app)
     [Theory]
     [InlineData(1, "plan", "from tomorrow on")]
     [InlineData(31, "review", "up to 30 questions")]
-    public async Task A_debrief_that_cannot_be_used_keeps_nothing_and_says_why(int lines, string then, string allowed)
+    public async Task A_debrief_that_cannot_be_used_keeps_its_text_and_says_why(int lines, string then, string allowed)
     {
         var before = await App.Count("own_questions");
         var asked = string.Join('\n', Enumerable.Range(0, lines).Select(line => $"Why {line}?"));
 
-        var page = await Browser.Page(await Send(
-            "/interview-day/after", Debrief, ("asked", asked), ("then", then), ("draft", "1 /interview-day/after#")));
+        using var response = await Browser.Submit(
+            "/interview-day/after", Debrief, ("went", "well"), ("asked", asked), ("then", then));
 
+        var page = await response.Page();
         Assert.Contains(allowed, Text(page.QuerySelector(".callout")), StringComparison.Ordinal);
+        Assert.Equal(asked, page.QuerySelector<IHtmlTextAreaElement>("#asked")!.Value);
+        Assert.Equal("well", page.QuerySelector("[name=went][checked]")!.GetAttribute("value"));
         Assert.Equal(before, await App.Count("own_questions"));
     }
 
     [Fact]
-    public async Task A_refused_debrief_without_a_draft_gets_its_text_back()
+    public async Task A_debrief_is_saved_even_if_home_no_longer_asks_for_it()
     {
-        using var response = await Browser.Submit("/interview-day/after", Debrief, ("asked", "Why?"), ("then", "plan"));
+        await Start(5);
+        var before = await App.Count("own_questions");
 
-        var page = await response.Page();
-        Assert.Contains("from tomorrow on", Text(page.QuerySelector("main")), StringComparison.Ordinal);
-        Assert.Equal("Why?", page.QuerySelector<IHtmlTextAreaElement>("#typed-text")!.Value);
+        using var response = await Browser.SubmitEarlierForm("/", "debrief", ("asked", "Why?"), ("then", "review"));
+
+        Assert.Equal(before + 1, await App.Count("own_questions"));
     }
 
     [Theory]

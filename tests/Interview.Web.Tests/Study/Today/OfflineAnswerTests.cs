@@ -63,7 +63,7 @@ public sealed class OfflineAnswerTests(AppWithClock app) : PlanTest(app)
     public async Task The_same_hints_and_tries_count_the_same_as_online(string steps, double score)
     {
         using var otherBrowser = App.CreateClient();
-        using var started = await otherBrowser.Submit(Plan, $"form[action='{Plan}/start']", ("date", In(10)));
+        using var started = await otherBrowser.Submit(Plan, ".interview-form", ("date", In(10)));
         var onlineUser = (await Student.FindLatest(App)).User;
         var offlineUser = (await Start(10)).User;
         var hasRetry = steps.EndsWith("right", StringComparison.Ordinal)

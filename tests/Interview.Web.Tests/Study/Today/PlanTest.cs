@@ -3,6 +3,7 @@ using AngleSharp.Dom;
 using AngleSharp.Html.Dom;
 using Interview.Data.Plans;
 using Interview.Questions;
+using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Study.Explain;
 using Microsoft.Extensions.DependencyInjection;
@@ -39,12 +40,12 @@ public abstract class PlanTest
     protected async Task<string> Send(string page, string form, params (string Name, string Value)[] fields)
     {
         using var answer = await Browser.Submit(page, form, fields);
-        return answer.Headers.Location!.OriginalString;
+        return answer.Target()!;
     }
 
     private protected async Task<Student> Start(int days, params (string Name, string Value)[] more)
     {
-        Assert.Equal("/", await Send(Plan, $"form[action='{Plan}/start']", [("date", In(days)), .. more]));
+        Assert.Equal("/", await Send(Plan, ".interview-form", [("date", In(days)), .. more]));
         return await Student.FindLatest(App);
     }
 

@@ -10,7 +10,7 @@ namespace Interview.Web.Tests.Study.Today;
 
 public sealed class PresetTests(AppWithClock app) : PlanTest(app)
 {
-    private const string StartForm = $"form[action='{Plan}/start']";
+    private const string StartForm = ".interview-form";
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 

@@ -22,7 +22,7 @@ public sealed class TimeZoneTests(AppWithClock app) : PlanTest(app), IAsyncLifet
         App.Pass(TimeSpan.FromHours(24 + 7) - App.Now.TimeOfDay);
         var cookies = new CookieContainer();
         _berlin = CreateDevice(cookies, "Europe/Berlin");
-        using var started = await _berlin.Submit(Plan, $"form[action='{Plan}/start']", ("date", In(10)));
+        using var started = await _berlin.Submit(Plan, ".interview-form", ("date", In(10)));
         _student = await Student.FindLatest(App);
 
         var copiedCookies = new CookieContainer();

@@ -193,9 +193,10 @@ public sealed class TodayTests(AppWithClock app) : PlanTest(app)
     {
         var plans = await App.Count("study_plans");
 
-        var page = await Send(Plan, $"form[action='{Plan}/start']", ("date", date ?? In(9)), ("minutes", minutes));
+        using var response = await Browser.Submit(
+            Plan, ".interview-form", ("date", date ?? In(9)), ("minutes", minutes));
 
-        Assert.Matches(allowed, Text((await Browser.Page(page)).QuerySelector("[role=alert]")));
+        Assert.Matches(allowed, (await response.Page()).Read("main [role=alert]"));
         Assert.Equal(plans, await App.Count("study_plans"));
     }
 
@@ -204,7 +205,7 @@ public sealed class TodayTests(AppWithClock app) : PlanTest(app)
     {
         await Start(20);
 
-        await Send(Plan, $"form[action='{Plan}/dates']", ("date", In(3)));
+        await Send(Plan, "form:has([value=dates])", ("date", In(3)));
 
         Assert.StartsWith("Interview in 3 days", Text((await Home()).QuerySelector(".when")), StringComparison.Ordinal);
         App.Pass(4);
@@ -263,7 +264,7 @@ public sealed class TodayTests(AppWithClock app) : PlanTest(app)
         var listed = (await Browser.Page(Plan)).QuerySelectorAll("#day-1 a")
             .Select(link => link.GetAttribute("href")!["/guides/".Length..]);
 
-        var session = await student.GetSession(await Send("/practice", "form[action='/practice/start']"));
+        var session = await student.GetSession(await Send("/practice", "form:has([value=start-practice])"));
 
         Assert.Empty(session.Items.Select(item => item.Question.Topic).Except(listed));
     }

@@ -61,7 +61,7 @@ public sealed class TopicTests(AppWithClock app) : PlanTest(app)
     [InlineData("replication/failover"), InlineData("replication/lag"), InlineData("concurrency/lock-ttl-lease")]
     public async Task The_scenario_of_Break_it_leads_on_to_the_same_topic(string topic)
     {
-        var step = await Send($"/guides/{topic}", ".topic-header form", ("step", "Read"));
+        var step = await Send($"/guides/{topic}", ".topic-header form");
         var scenario = (await Browser.Page(step)).QuerySelector("main a[href^='/scenarios/']")!.GetAttribute("href")!;
 
         Assert.Equal($"Continue: {Bank.FindTopic(topic)!.Title}", (await Browser.Page(scenario)).Read(".next-topic"));
@@ -75,7 +75,7 @@ public sealed class TopicTests(AppWithClock app) : PlanTest(app)
     {
         const string Topic = "consensus/raft-log-replication";
 
-        Assert.Equal(Topic, Bank.FindAt(await Send($"/guides/{Topic}", ".topic-header form", ("step", "Read"))).Topic);
+        Assert.Equal(Topic, Bank.FindAt(await Send($"/guides/{Topic}", ".topic-header form")).Topic);
     }
 
     [Fact]
@@ -95,7 +95,7 @@ public sealed class TopicTests(AppWithClock app) : PlanTest(app)
         var take = await Browser.Press($"/explain/{Quorum}", "answer");
         await Browser.Commit(take, Bank.FindSituations(Quorum)!.Scripts[0].First.Decide(holds: true));
 
-        Assert.Equal($"/explain/{Quorum}", await Send($"/guides/{Quorum}", ".topic-header form", ("step", "Read")));
+        Assert.Equal($"/explain/{Quorum}", await Send($"/guides/{Quorum}", ".topic-header form"));
     }
 
     [Fact]
@@ -103,7 +103,7 @@ public sealed class TopicTests(AppWithClock app) : PlanTest(app)
     {
         const string Topic = "ordering/vector-clock"; // The first day doesn't teach it.
         var questions = Bank.FindSteps(Topic)!.Questions.Take(2).Select(id => Bank.Find(id)!.Draw(0)).ToList();
-        await Send($"/guides/{Topic}", ".topic-header form", ("step", "Read"));
+        await Send($"/guides/{Topic}", ".topic-header form");
         await Browser.AnswerAt($"/questions/{questions[0].Id}", questions[0], isRight: false);
         await Browser.AnswerAt($"/questions/{questions[1].Id}", questions[1], isRight: true);
         await Start(10, ("minutes", "120"));

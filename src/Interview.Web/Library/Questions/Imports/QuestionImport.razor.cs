@@ -1,5 +1,6 @@
 using System.Text;
 using Interview.Data.Visitors;
+using Interview.Web.Shared.Forms;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Components;
 
@@ -17,16 +18,14 @@ public sealed partial class QuestionImport
         Enough nodes that any two such groups overlap.
         """;
 
-    private string? _problem;
-
     /// <summary>The URL of the first step. A preview's URL adds its ID.</summary>
     [Parameter, EditorRequired] public required string Url { get; set; }
 
     /// <summary>The preview to show, or null for the first step.</summary>
     [Parameter] public Guid? PreviewId { get; set; }
 
-    /// <summary>Saves the previewed questions. Returns an error message, or null.</summary>
-    [Parameter, EditorRequired] public required Func<Task<string?>> Save { get; set; }
+    /// <summary>Saves the previewed questions.</summary>
+    [Parameter, EditorRequired] public required Func<Task<Result<NextPage>>> Save { get; set; }
 
     /// <summary>The page of the preview.</summary>
     [Parameter] public string? Page { get; set; }
@@ -41,34 +40,29 @@ public sealed partial class QuestionImport
 
     [Inject] private VisitorAccounts Visitors { get; set; } = null!;
 
-    [Inject] private NavigationManager Navigation { get; set; } = null!;
-
-    private async Task ReadUpload()
+    private async Task<Result<NextPage>> ReadUpload()
     {
         if (Upload?.Length > OwnQuestionImporter.MaxFileMegabytes * OwnQuestionImporter.BytesPerMegabyte)
         {
-            _problem = OwnQuestionImporter.TooLarge;
-            return;
+            return new Refusal.Invalid(OwnQuestionImporter.TooLarge);
         }
 
         var file = await GetFile();
         if (file.Bytes.Length == 0)
         {
-            _problem = "Choose a file that isn't empty. You can also paste your questions.";
-            return;
+            return new Refusal.Invalid("Choose a file that isn't empty. You can also paste your questions.");
         }
 
         // Preview a file even if it has no questions, because changing its text or columns may fix that.
         var preview = await Imports.QueueRead(Context.GetVisitorKey(), file, Context.RequestAborted);
         if (preview is { Problem: not null, Layout: null, Unused.IsEmpty: true })
         {
-            _problem = preview.Problem;
-            return;
+            return new Refusal.Invalid(preview.Problem);
         }
 
         var id = Guid.NewGuid();
         Imports.CachePreview(await Context.EnsureVisitor(Visitors), id, preview);
-        Navigation.NavigateTo($"{Url}/{id}");
+        return new NextPage($"{Url}/{id}");
     }
 
     private async Task<ImportFile> GetFile()
@@ -84,14 +78,13 @@ public sealed partial class QuestionImport
         return new ImportFile(Path.GetFileName(Upload.FileName), bytes, Team: null);
     }
 
-    private async Task SavePreview(ImportPreview preview)
+    private async Task<Result<NextPage>> SavePreview(ImportPreview preview)
     {
         if (preview.Questions.IsEmpty)
         {
-            _problem = preview.Problem ?? "Select at least one question.";
-            return;
+            return new Refusal.Invalid(preview.Problem ?? "Select at least one question.");
         }
 
-        _problem = await Save();
+        return await Save();
     }
 }

@@ -1,6 +1,7 @@
 using Interview.Data.Questions;
 using Interview.Questions;
 using Interview.Questions.Kinds.TrueFalse;
+using Interview.Web.Shared.Forms;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Components;
 
@@ -15,11 +16,11 @@ public sealed partial class EditPage
     [SupplyParameterFromForm(Name = "body")] private string? Body { get; set; }
     [CascadingParameter] private HttpContext Context { get; set; } = null!;
     [Inject] private OwnQuestions Own { get; set; } = null!;
-    [Inject] private NavigationManager Navigation { get; set; } = null!;
 
     private Question? _question;
     private EditableQuestion _text = new(Title: "", Answer: null, Body: "");
-    private string? _problem;
+
+    private (string, string?)[] ShownFields => [("title", _text.Title), ("answer", _text.Answer), ("body", _text.Body)];
 
     private string AnswerHint =>
         _question is TrueFalseQuestion ? "Write true or false." : "Write a number, with its unit if it has one.";
@@ -34,23 +35,24 @@ public sealed partial class EditPage
         }
     }
 
-    private async Task Save()
+    private async Task<Result<NextPage>> Save()
     {
-        _text = EditableQuestion.Of(_question!, Title, Answer, Body);
-        var parsed = Own.Parse(_question!.Id, _text.ApplyTo(_question.Source));
+        var (question, stored) = (_question!, _text);
+        _text = EditableQuestion.Of(question, Title, Answer, Body);
+        var edited = new EditableQuestion(Choose("title").Title, Choose("answer").Answer, Choose("body").Body);
+        var parsed = Own.Parse(question.Id, edited.ApplyTo(question.Source));
         if (parsed.Question is not { } changed)
         {
-            _problem = $"Not saved. {parsed.Problem} {parsed.Advice}";
-            return;
+            return new Refusal.Invalid($"Not saved. {parsed.Problem} {parsed.Advice}");
         }
 
-        var result = await Own.Update(Context.User.GetVisitorId()!.Value, changed);
-        if (result is Refusal refusal)
+        if (await Own.Update(Context.User.GetVisitorId()!.Value, changed) is Refusal refusal)
         {
-            _problem = $"Not saved. {refusal.Message}";
-            return;
+            return new Refusal.Invalid($"Not saved. {refusal.Message}");
         }
 
-        Navigation.NavigateTo($"/questions/{changed.Id}");
+        return new NextPage($"/questions/{changed.Id}");
+
+        EditableQuestion Choose(string field) => ShownValues.IsTouched(Context.Request, field) ? _text : stored;
     }
 }

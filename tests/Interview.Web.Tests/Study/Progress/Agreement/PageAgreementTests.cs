@@ -56,7 +56,7 @@ public sealed class PageAgreementTests(MailingApp app, ITestOutputHelper output)
         {
             var date = app.Today.AddDays(days).ToString("O", CultureInfo.InvariantCulture);
             using var started = await browser.Submit(
-                "/plans/interview", "form[action='/plans/interview/start']", ("date", date), ("minutes", "120"));
+                "/plans/interview", ".interview-form", ("date", date), ("minutes", "120"));
         }
     }
 

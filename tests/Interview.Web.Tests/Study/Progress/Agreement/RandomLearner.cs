@@ -3,6 +3,7 @@ using Interview.Questions;
 using Interview.Questions.Kinds.SingleChoice;
 using Interview.Web.Library.Answering;
 using Interview.Web.Study.Today;
+using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Study.Today;
 using Microsoft.Extensions.DependencyInjection;
@@ -58,11 +59,10 @@ internal sealed class RandomLearner(App app, HttpClient browser, Guid user, Rand
     private async Task Practice()
     {
         model.IsCramming = random.Next(3) == 0;
+        var wish = model.IsCramming ? "Cram" : "Best";
+        var kind = Pick(["single-choice", "multiple-choice", "order", "match"]);
         await _player.Play(await Submit(
-            "/practice?length=5",
-            "form[action='/practice/start']",
-            ("wish", model.IsCramming ? "Cram" : "Best"),
-            ("kind", Pick(["single-choice", "multiple-choice", "order", "match"]))));
+            $"/practice?length=5&wish={wish}&kind={kind}", "form:has([value=start-practice])"));
         model.IsCramming = false;
     }
 
@@ -96,7 +96,7 @@ internal sealed class RandomLearner(App app, HttpClient browser, Guid user, Rand
     private async Task Read()
     {
         var topic = model.MorningList[Activity.Reviews]?.ToRead.FirstOrDefault() ?? Pick(_bank.Guides).Topic;
-        await Submit($"/guides/{topic}", ".topic-header form", ("step", "Read"));
+        await Submit($"/guides/{topic}", ".topic-header form");
 
         // Without a plan, only the first reading has a date.
         if ((await LoadDay()).Plan is not null || !model.HasRead(topic))
@@ -123,7 +123,7 @@ internal sealed class RandomLearner(App app, HttpClient browser, Guid user, Rand
     private async Task<string> Submit(string page, string form, params (string Name, string Value)[] fields)
     {
         using var response = await browser.Submit(page, form, fields);
-        return response.Headers.Location!.OriginalString;
+        return response.Target()!;
     }
 
     private T Pick<T>(IEnumerable<T> options) => random.GetItems(options.ToArray(), 1)[0];
