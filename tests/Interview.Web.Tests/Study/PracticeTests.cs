@@ -86,7 +86,7 @@ public sealed class PracticeTests(SmallApp app) : IClassFixture<SmallApp>
         "?length=2&module=replication&module=nowhere&wish=Cram",
         "Practice 2 questions Cramming: only new questions count · Replication · Clear")]
     [InlineData("?wish=OnlyDue", "Practice 10 questions Only today's reviews · Clear")]
-    [InlineData("?kind=numeric&length=-5&wish=17", "Practice 1 question Number · Clear")]
+    [InlineData("?kind=numeric&length=-5&wish=17", "Practice 1 question A number · Clear")]
     public async Task The_URL_fills_in_the_form(string query, string text)
     {
         var form = (await app.CreateClient().Page($"/practice{query}")).QuerySelector(Form)!;

@@ -129,8 +129,10 @@ public sealed partial class ResultPage(QuizSessions sessions, SessionCode code, 
         if (_comparison is not null && FormText.ParseEnum<InterviewLevel>(ChosenLevel) is { } level)
         {
             await settings.Save(_user, await settings.Get(_user) with { Level = level });
+            _comparison = _comparison with { Level = level };
+            StateHasChanged();
         }
 
-        return NextPage.Same;
+        return NextPage.InPlace;
     }
 }

@@ -40,7 +40,7 @@ public sealed class ImportTests(SmallApp app)
     public async Task An_own_question_is_previewed_for_its_owner_alone_while_it_is_edited()
     {
         var edit = $"{(await _browser.Imports(Gift))[0]}/edit";
-        var form = (await _browser.Page(edit)).QuerySelector("form.halves")!;
+        var form = (await _browser.Page(edit)).QuerySelector("main form")!;
         var address = form.QuerySelector("textarea")!.GetAttribute("data-previews")!;
 
         using var shown = await Preview(_browser, "Who <b>leads</b>?\n\n- [x] One\n- [ ] All");
