@@ -1,6 +1,7 @@
 using Interview.Data.Hiring.Interviewing;
 using Interview.Data.Hiring.Members;
 using Interview.Web.Hiring.Reports;
+using Interview.Web.Shared.Errors;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Interview.Web.Hiring.Interviewing;
@@ -21,7 +22,8 @@ internal static class LiveInterviewEndpoints
         var result = await kits.GetForSet(context.GetMemberId(), teamId, set, context.RequestAborted);
         if (result is not LiveInterviewKit kit)
         {
-            return result.Refusal!.ToNotFound();
+            // Someone who may not know that the set exists gets no reason.
+            return result is Refusal.NotFound ? TypedResults.NotFound() : new RefusalResult(result.Refusal!.Message);
         }
 
         await log.RecordDownload(context.GetMemberId(), teamId, set, Download.Set);

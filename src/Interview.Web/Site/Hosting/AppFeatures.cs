@@ -80,6 +80,7 @@ internal static class AppFeatures
             .AddScoped<VisitorMistakes>()
             .AddScoped<VisitorTopics>()
             .AddScoped<ITopicNavigator, TopicNavigator>()
+            .AddScoped<ITopicPracticeStarter, TopicPracticeStarter>()
             .AddScoped<VisitorDay>()
             .AddScoped<ITodayList>(provider => provider.GetRequiredService<VisitorDay>())
             .AddSingleton<ProblemReportLimiter>()
@@ -110,7 +111,6 @@ internal static class AppFeatures
 
     private static void MapStudy(this IEndpointRouteBuilder routes)
     {
-        routes.MapPracticeStart();
         routes.MapGet("/practice/due", IResult () => new RazorComponentResult<DueReviewsBadge>());
         routes.MapToday();
         routes.MapDebriefPreview();

@@ -41,8 +41,7 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
         var page = await _candidate.Page(report);
         Assert.Equal("3 of 4 points, self-assessed", Headline(page));
         Assert.Equal("Weakest: Explain (0 of 1).", page.QuerySelector(".report-head .lead")!.TextContent);
-        Assert.StartsWith(
-            "replication/", page.QuerySelector(".next [name=topic]")!.GetAttribute("value"), StringComparison.Ordinal);
+        Assert.Equal("Practice these topics", page.QuerySelector(".next form button")!.TextContent);
         Assert.NotNull(page.QuerySelector(".next a[href^='/scenarios/quorum?n=3&w=1&r=1']"));
     }
 
