@@ -144,12 +144,15 @@ public sealed class SentTextTests(Chromium chromium, AppProcess app) : BrowserTe
         await Open(Report);
         await Text.FillAsync("The second option is right, too.");
         Visitor.ExpectStatus(503);
-        await Page.RouteAsync($"**{Report}", route => route.FulfillAsync(new() { Status = 503, Body = "Away" }));
+        await Page.RouteAsync($"**{Report}", route => route.Request.Method == "POST"
+            ? route.FulfillAsync(new() { Status = 503, Body = "Away" })
+            : route.FallbackAsync());
+        await Page.WaitForFunctionAsync("() => window.resendsForms");
         await Press("Send report");
-        await Expect(Page.Locator("body")).ToHaveTextAsync("Away");
-        await Page.UnrouteAllAsync();
+        await Expect(Page.Locator("pending-save")).ToBeAttachedAsync();
 
         await Open(Report);
+        await Page.UnrouteAllAsync();
         await Expect(Text).ToHaveValueAsync("The second option is right, too.");
 
         await Press("Send report");
