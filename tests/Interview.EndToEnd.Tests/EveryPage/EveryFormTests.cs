@@ -10,32 +10,7 @@ public sealed class EveryFormTests(AppWithForms app) : IClassFixture<AppWithForm
 {
     /// <summary>The forms that store more when the same press arrives twice. No script may resend them.</summary>
     private static readonly string[] RepeatingForms =
-    [
-        "/account/email email",
-        "/interview-day/warm-up",
-        "/mock/code/start",
-        "/mock/sessions/{}/act hint",
-        "/mock/sessions/{}/act say",
-        "/mock/sessions/{}/review",
-        "/mock/start",
-        "/operating announcement",
-        "/operating/users/{}/act",
-        "/partners/now/app",
-        "/practice/list",
-        "/practice/start",
-        "/teams create",
-        "/teams/{} new-set",
-        "/teams/{}/assessments/{} share",
-        "/teams/{}/assessments/{}/candidates/{}/report rename",
-        "/teams/{}/assessments/{}/marks",
-        "/teams/{}/assessments/{}/terms invite",
-        "/teams/{}/integrations add",
-        "/teams/{}/interviews/{}/link",
-        "/teams/{}/members invite",
-        "/teams/{}/members/{}/role",
-        "/teams/{}/settings approval",
-        "/teams/{}/settings rename",
-    ];
+        ["/mock/sessions/{}/act hint", "/mock/sessions/{}/act say", "/operating/users/{}/export"];
 
     private readonly List<string> _findings = [];
 
@@ -70,7 +45,7 @@ public sealed class EveryFormTests(AppWithForms app) : IClassFixture<AppWithForm
     {
         await app.Reset();
         using var visitor = new FormClient(app.Address);
-        await visitor.Enter($"/quiz/{QuizPage.Slug}", "/quiz/{}/start");
+        await visitor.Enter($"/quiz/{QuizPage.Slug}", "/quiz/{} start");
         var forms = await app.FindForms(visitor);
         await AppWithForms.SignIn(visitor, "Viewer");
         var signedIn = $"{app.Database.File}.signed-in";
