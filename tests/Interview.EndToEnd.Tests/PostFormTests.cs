@@ -41,6 +41,22 @@ public sealed class PostFormTests(Chromium chromium, AppProcess app)
     }
 
     [Fact]
+    public async Task A_confirmed_form_closes_its_question_and_shows_its_result()
+    {
+        await Page.GotoAsync(Page.Url.Replace("/settings", "/integrations", StringComparison.Ordinal));
+        await Page.WaitForFunctionAsync("() => window.resendsForms");
+        await Page.GetByRole(AriaRole.Button, new() { Name = "Connect Greenhouse" }).ClickAsync();
+        var key = Page.Locator("#tracker-key");
+        var first = await key.InputValueAsync();
+
+        await Page.GetByRole(AriaRole.Button, new() { Name = "Replace the key for Greenhouse" }).ClickAsync();
+        await Page.GetByRole(AriaRole.Button, new() { Name = "Replace key" }).ClickAsync();
+
+        await Expect(key).Not.ToHaveValueAsync(first);
+        await Expect(Page.Locator("dialog:popover-open")).ToHaveCountAsync(0);
+    }
+
+    [Fact]
     [Trait("Category", "CI")]
     public async Task A_press_while_the_server_is_down_stays_on_the_screen_and_goes_through_once()
     {

@@ -23,8 +23,8 @@ let pending = null;
 /** The latest submit event's press. Another script may still cancel that event. @type {Press | null} */
 let submitted = null;
 
-/** A patched page gets no autofocus from the browser. */
-let focusesResponse = false;
+/** The address of the page that a [data-full-load] form's response is being patched into. @type {string | null} */
+let patchedAddress = null;
 
 function createKey() {
   const bytes = crypto.getRandomValues(new Uint8Array(16)); // randomUUID needs HTTPS
@@ -97,6 +97,17 @@ function loadInFull(address) {
 }
 
 /**
+ * A dialog that asked for confirmation would stay open over the response. One that contains the form shows it.
+ * @param {Press} press
+ */
+function closeQuestion({ form, button }) {
+  const dialog = button?.closest("dialog");
+  if (dialog?.matches(":popover-open") && !dialog.contains(form)) {
+    dialog.hidePopover();
+  }
+}
+
+/**
  * @param {Press} press
  * @param {RequestInfo | URL} url
  * @param {RequestInit} request
@@ -115,7 +126,8 @@ async function post(press, url, request) {
       await new Promise(() => {}); // The button stays busy until the next page replaces this one.
     }
 
-    focusesResponse = isFullLoad;
+    closeQuestion(press);
+    patchedAddress = isFullLoad ? location.href : null;
     return response;
   } finally {
     if (pending === press) {
@@ -124,9 +136,11 @@ async function post(press, url, request) {
   }
 }
 
-function focusResponse() {
-  if (focusesResponse) {
-    focusesResponse = false;
+/** Blazor restores the address that the page was loaded with, and a patched page gets no autofocus from the browser. */
+function finishPatch() {
+  if (patchedAddress) {
+    history.replaceState(history.state, "", patchedAddress);
+    patchedAddress = null;
     /** @type {HTMLElement | null} */ (document.querySelector("main [autofocus]"))?.focus();
   }
 }
@@ -145,5 +159,5 @@ window.addEventListener("input", ({ target }) => {
   }
 }, true);
 window.addEventListener("pageshow", () => { pending = null; }); // Back can restore a page that was left while busy.
-Reflect.get(window, "Blazor").addEventListener("enhancedload", focusResponse);
+Reflect.get(window, "Blazor").addEventListener("enhancedload", finishPatch);
 Reflect.set(window, "resendsForms", true);

@@ -84,6 +84,24 @@ public sealed class RequiredSignInTests(RequiredSignInTests.PrivateApp app)
     }
 
     [Fact]
+    public async Task A_partner_without_an_account_cannot_start_to_practice_from_their_report()
+    {
+        var (host, partner) = (app.CreateClient(), app.CreateClient());
+        await host.Register();
+        using var created = await host.Submit("/mock/url-shortener", "form.mock-setup", ("partner", "interviewer"));
+        var room = created.Target()!;
+        using var joined = await partner.Submit(await host.Invitation(room), "main form");
+        await host.Act(room, "start");
+        await host.Act(room, "mark", ("place", "0.0"), ("mark", "met"));
+        using var ended = await host.Post($"{room}/act", ("act", "end"));
+
+        using var started = await partner.SubmitEarlierForm($"{room}/report", "practice");
+
+        Assert.Equal(HttpStatusCode.BadRequest, started.StatusCode);
+        Assert.Null((await partner.Page($"{room}/report")).QuerySelector(".next")!.QuerySelector("form"));
+    }
+
+    [Fact]
     public async Task A_partner_without_an_account_gets_the_results_of_the_sizing_sheet()
     {
         var (host, partner) = (app.CreateClient(), app.CreateClient());

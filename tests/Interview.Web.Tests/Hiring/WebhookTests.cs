@@ -9,7 +9,6 @@ using Interview.Data.Sessions;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Visitors;
 using Interview.Web.Hiring.Webhooks;
-using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;

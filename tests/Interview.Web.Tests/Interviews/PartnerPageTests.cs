@@ -72,7 +72,9 @@ public sealed class PartnerPageTests
 
         using var replaced = await ana.Submit(Home, "#calendar form");
 
-        Assert.Equal("The calendar URL is replaced.", (await ana.Page(replaced.Target()!)).Read(".form-notice"));
+        var page = await ana.Page(replaced.Target()!);
+        Assert.Equal("The calendar URL is replaced.", page.Read(".form-notice"));
+        Assert.NotNull(page.QuerySelector("#calendar[open]"));
         await ana.Page(old.AbsolutePath, HttpStatusCode.NotFound);
     }
 

@@ -14,5 +14,8 @@ public sealed record NextPage(string? Url, string? Notice = null)
     /// </summary>
     public static NextPage InPlace { get; } = Same with { IsInPlace = true };
 
+    /// <summary>Whether the notice says that only part of the press has worked.</summary>
+    public bool IsWarning { get; init; }
+
     public bool IsInPlace { get; private init; }
 }

@@ -66,7 +66,7 @@ public sealed partial class PostForm(NavigationManager navigation)
         var url = next.Url ?? Context.Request.Path + Context.Request.QueryString;
         if (next.Notice is { } notice)
         {
-            FormNotice.Store(TempData, navigation.ToAbsoluteUri(url), notice);
+            FormNotice.Store(TempData, navigation.ToAbsoluteUri(url), next.IsWarning ? "warning" : "right", notice);
         }
 
         navigation.NavigateTo(url);
