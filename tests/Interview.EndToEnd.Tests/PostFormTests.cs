@@ -23,8 +23,7 @@ public sealed class PostFormTests(Chromium chromium, AppProcess app)
         var (email, teamUrl, _) = await App.CreateTeamWithSet();
         await new AccountPages(Page, App) { Email = email }.SignIn(HiringTeam.Password);
         await Expect(Page.Locator("h1")).ToHaveTextAsync("Account");
-        await Page.GotoAsync($"{teamUrl}/settings");
-        await Page.WaitForFunctionAsync("() => window.resendsForms");
+        await Open($"{teamUrl}/settings");
     }
 
     [Fact]
@@ -43,8 +42,7 @@ public sealed class PostFormTests(Chromium chromium, AppProcess app)
     [Fact]
     public async Task A_confirmed_form_closes_its_question_and_shows_its_result()
     {
-        await Page.GotoAsync(Page.Url.Replace("/settings", "/integrations", StringComparison.Ordinal));
-        await Page.WaitForFunctionAsync("() => window.resendsForms");
+        await Open(Page.Url.Replace("/settings", "/integrations", StringComparison.Ordinal));
         await Page.GetByRole(AriaRole.Button, new() { Name = "Connect Greenhouse" }).ClickAsync();
         var key = Page.Locator("#tracker-key");
         var first = await key.InputValueAsync();
@@ -73,5 +71,13 @@ public sealed class PostFormTests(Chromium chromium, AppProcess app)
 
         await Expect(Page.Locator(".form-notice")).ToHaveTextAsync("The team is renamed.");
         Assert.Equal(before + 1, App.Database.CountRows()["audit_entries"]);
+    }
+
+    /// <summary>The script that sends forms loads once someone uses the page.</summary>
+    private async Task Open(string url)
+    {
+        await Page.GotoAsync(url);
+        await Page.Keyboard.PressAsync("Tab");
+        await Page.WaitForFunctionAsync("() => window.resendsForms");
     }
 }

@@ -446,8 +446,8 @@ function loadWaiting(use) {
     loadScript("shared/waiting.js").catch(() => {});
   }
 
-  const hasPicture = /^\/(questions|guides|scenarios)\//.test(location.pathname);
-  if ((use || !hasPicture) && document.querySelector("form[method=post]:is([data-enhance], [data-full-load])")) {
+  // In a mock or in Explain, the first key may already be a press.
+  if (document.querySelector(use ? "form[method=post]:is([data-enhance], [data-full-load])" : ".solo")) {
     loadScript("shared/forms.js").catch(() => {});
   }
 }
@@ -460,7 +460,7 @@ function loadTextLimits() {
 
 loadFormScripts();
 document.addEventListener("focusin", loadTextLimits);
-["pointerover", "pointerdown", "keydown", "input"].forEach((use) => document.addEventListener(use, loadWaiting, true));
+["pointermove", "pointerdown", "keydown", "input"].forEach((use) => document.addEventListener(use, loadWaiting, true));
 ["pointerdown", "keydown", "click"].forEach((use) => document.addEventListener(use, importDrafts, true));
 window.Blazor.addEventListener("enhancedload", loadFormScripts);
 

@@ -275,6 +275,7 @@ export class WidgetController {
   /** @param {string} url @param {AbortSignal} signal */
   async #refreshPage(url, signal) {
     history.replaceState(history.state, "", url);
+    this.#lacksDetails = true; // The connection may return before this request has failed.
     const isLoaded = await (await importPage())?.refresh(url, signal);
     if (!signal.aborted) {
       this.#lacksDetails = !isLoaded;
