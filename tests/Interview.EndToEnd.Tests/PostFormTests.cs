@@ -51,6 +51,7 @@ public sealed class PostFormTests(Chromium chromium, AppProcess app)
         await Page.GetByRole(AriaRole.Button, new() { Name = "Replace key" }).ClickAsync();
 
         await Expect(key).Not.ToHaveValueAsync(first);
+        await Expect(key).ToBeInViewportAsync();
         await Expect(Page.Locator("dialog:popover-open")).ToHaveCountAsync(0);
     }
 

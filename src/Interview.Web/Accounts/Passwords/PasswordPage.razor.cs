@@ -31,7 +31,7 @@ public sealed partial class PasswordPage
             await SignIn.SignInAsync(account, isPersistent: true);
         }
 
-        return result.ToResult().ThenShow("/account");
+        return result.ToResult().ThenShow("/account", "Your password is saved.");
     }
 
     private async Task<Refusal?> CheckCurrentPassword(Account account)
