@@ -37,7 +37,8 @@ public sealed partial class EditPage
 
     private async Task<Result<NextPage>> Save()
     {
-        var (question, stored) = (_question!, _text);
+        var question = _question!;
+        var stored = _text;
         _text = EditableQuestion.Of(question, Title, Answer, Body);
         var edited = new EditableQuestion(Choose("title").Title, Choose("answer").Answer, Choose("body").Body);
         var parsed = Own.Parse(question.Id, edited.ApplyTo(question.Source));
