@@ -24,6 +24,9 @@ public abstract class DrivenBrowser : IAsyncLifetime
     /// <summary>The value of a JavaScript expression in the page, as text.</summary>
     public abstract Task<string> Evaluate(string expression);
 
+    /// <summary>Deletes the open site's cookies, so that the next request comes from a new visitor.</summary>
+    public abstract Task DeleteCookies();
+
     /// <summary>Waits until an expression is true, even across navigations.</summary>
     public async Task Until(string condition)
     {

@@ -48,6 +48,9 @@ public sealed class Firefox : DrivenBrowser
     }
 
     /// <inheritdoc/>
+    public override Task DeleteCookies() => Send("storage.deleteCookies", new { });
+
+    /// <inheritdoc/>
     public override ValueTask DisposeAsync()
     {
         _socket.Dispose();

@@ -293,8 +293,11 @@ public abstract class OtherBrowserTests(DrivenBrowser browser, AppProcess app)
         await browser.Until("!window.isPreviousPage && document.readyState === 'complete'");
     }
 
+    /// <summary>Starts the quiz as a new visitor, because an earlier test may have left an attempt open.</summary>
     private async Task StartQuiz()
     {
+        await Open("/guides");
+        await browser.DeleteCookies();
         await Open($"/quiz/{QuizPage.Slug}");
         await browser.Click(".ways button:not([name])");
         await IsAt(1);

@@ -39,6 +39,13 @@ public sealed class WebKit : DrivenBrowser
         new { script = $"return String({expression})", args = Array.Empty<object>() }) ?? "";
 
     /// <inheritdoc/>
+    public override async Task DeleteCookies()
+    {
+        using var response = await _client.DeleteAsync(new Uri($"session/{_session}/cookie", UriKind.Relative));
+        response.EnsureSuccessStatusCode();
+    }
+
+    /// <inheritdoc/>
     public override ValueTask DisposeAsync()
     {
         _client.Dispose();

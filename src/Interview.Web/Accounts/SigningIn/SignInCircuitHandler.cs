@@ -22,15 +22,23 @@ internal sealed class SignInCircuitHandler(
     : CircuitHandler
 {
     private Task _lastTurn = Task.CompletedTask;
+    private TaskScheduler _renderer = TaskScheduler.Default;
     private ClaimsPrincipal? _initialUser;
     private bool _isAuthorized = true; // the request that opened the circuit was checked
+
+    /// <inheritdoc/>
+    public override Task OnCircuitOpenedAsync(Circuit circuit, CancellationToken cancellationToken)
+    {
+        _renderer = TaskScheduler.FromCurrentSynchronizationContext();
+        return Task.CompletedTask;
+    }
 
     /// <inheritdoc/>
     public override Func<CircuitInboundActivityContext, Task> CreateInboundActivityHandler(
         Func<CircuitInboundActivityContext, Task> next) => async activity =>
     {
         // Blazor passes on the next message while this one waits for the database, so they take turns to stay in order.
-        // A turn ends when its work has started: that work may wait for a later message.
+        // A turn ends when its work is queued: that work may wait for a later message.
         var turn = new TaskCompletionSource();
         Task work;
         try
@@ -38,7 +46,7 @@ internal sealed class SignInCircuitHandler(
             await Interlocked.Exchange(ref _lastTurn, turn.Task);
             if (await IsAuthorized())
             {
-                work = next(activity);
+                work = QueueOnRenderer(() => next(activity));
             }
             else
             {
@@ -52,6 +60,13 @@ internal sealed class SignInCircuitHandler(
 
         await work;
     };
+
+    /// <summary>
+    /// Blazor queues a press behind the rendering in progress, but handles that rendering's acknowledgment at once. On
+    /// a busy server, it would then forget the replaced handler before the press is handled, and the press is lost.
+    /// </summary>
+    private Task QueueOnRenderer(Func<Task> message) =>
+        Task.Factory.StartNew(message, CancellationToken.None, TaskCreationOptions.HideScheduler, _renderer).Unwrap();
 
     private async ValueTask<bool> IsAuthorized()
     {

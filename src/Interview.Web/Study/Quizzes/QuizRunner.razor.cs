@@ -36,7 +36,6 @@ public sealed partial class QuizRunner : IHandleEvent, IDisposable
     [Inject] private TimeProvider Time { get; set; } = null!;
 
     private QuizRun? _run;
-    private MainButton? _mainButton;
     private ITimer? _deadlineTimer;
     private DateTimeOffset? _scheduledDeadline;
 
@@ -133,27 +132,25 @@ public sealed partial class QuizRunner : IHandleEvent, IDisposable
 
     private void OpenOverview() => _run!.IsOverviewOpen = true;
 
-    private EventCallback CreateSubmitHandler(QuestionCardState card) =>
-        card.IsSelectedInBrowser ? default : EventCallback.Factory.Create(this, GetMainButton(card).Press);
-
-    private EventCallback<AnswerSubmitEventArgs> CreateSelectionHandler(QuestionCardState card) =>
-        card.IsSelectedInBrowser
-            ? EventCallback.Factory.Create<AnswerSubmitEventArgs>(this, GetMainButton(card).PressWithSelection)
-            : default;
-
-    /// <summary>
-    /// Keeps the button's handler while its meaning is the same. A lambda would be replaced in every rendering, and a
-    /// busy server can forget a replaced handler while a press of it is still in the queue.
-    /// </summary>
-    private MainButton GetMainButton(QuestionCardState card)
+    private EventCallback CreateSubmitHandler(QuestionCardState card)
     {
-        var current = new MainButton(_run!, card.Item.Index, card.IsRevealed);
-        if (current != _mainButton)
+        if (card.IsSelectedInBrowser)
         {
-            _mainButton = current;
+            return default;
         }
 
-        return _mainButton;
+        return EventCallback.Factory.Create(this, () => _run!.Proceed(card.Item.Index, card.IsRevealed));
+    }
+
+    private EventCallback<AnswerSubmitEventArgs> CreateSelectionHandler(QuestionCardState card)
+    {
+        if (!card.IsSelectedInBrowser)
+        {
+            return default;
+        }
+
+        return EventCallback.Factory.Create<AnswerSubmitEventArgs>(
+            this, submit => _run!.Proceed(card.Item.Index, revealed: false, submit.Selection));
     }
 
     /// <summary>Only an exam's answer can be cleared, so practice gets no handler.</summary>
@@ -214,12 +211,4 @@ public sealed partial class QuizRunner : IHandleEvent, IDisposable
     }
 
     public void Dispose() => _deadlineTimer?.Dispose();
-
-    private sealed record MainButton(QuizRun Run, int Index, bool IsRevealed)
-    {
-        public Task Press() => Run.Proceed(Index, IsRevealed);
-
-        public Task PressWithSelection(AnswerSubmitEventArgs submit) =>
-            Run.Proceed(Index, revealed: false, submit.Selection);
-    }
 }

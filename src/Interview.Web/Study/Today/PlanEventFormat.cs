@@ -12,21 +12,21 @@ internal static class PlanEventFormat
     public static string Write(PlanEvent entry)
     {
         var date = PlanLog.FormatDate(entry.Date);
-        var key = entry switch
+        string[] words = entry switch
         {
-            DayTakenOff => $"off {date}",
-            InterviewScheduled => $"interview {date}",
-            InterviewDebriefed debrief => $"went {date} {debrief.Verdict}",
-            InterviewQuestionSaved saved => $"asked {date} {saved.QuestionId}",
-            RoundChosen chosen => $"round {date} {chosen.Round}",
-            ReviewsPaused => $"paused {date}",
+            DayTakenOff => ["off", date],
+            InterviewScheduled => ["interview", date],
+            InterviewDebriefed debrief => ["went", date, debrief.Verdict],
+            InterviewQuestionSaved saved => ["asked", date, saved.QuestionId],
+            RoundChosen chosen => ["round", date, $"{chosen.Round}"],
+            ReviewsPaused => ["paused", date],
             TimeReduced { Time: var time } =>
-                FormattableString.Invariant($"less {date} {time.Minutes} {string.Join(' ', time.DoneBefore)}"),
-            DayStarted => $"started {date}",
-            DayItemStarted item => $"began {date} {item.ItemKey} {item.SessionUrl}",
-            ActionTaken action => $"{action.Kind} {date} {action.Subject}",
+                ["less", date, time.Minutes.ToString(CultureInfo.InvariantCulture), .. time.DoneBefore],
+            DayStarted => ["started", date],
+            DayItemStarted item => ["began", date, item.ItemKey, item.SessionUrl],
+            ActionTaken action => [$"{action.Kind}", date, action.Subject],
         };
-        return key.TrimEnd();
+        return string.Join(' ', words).TrimEnd();
     }
 
     /// <summary>Returns null for a key that's no event.</summary>
