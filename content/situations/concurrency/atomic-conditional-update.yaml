@@ -12,7 +12,7 @@ takes:
       One pair of sneakers is left, counted in one row in PostgreSQL, and three people buy at the same moment. Each
       statement commits on its own, unless you open a transaction. Your app servers sometimes stall for seconds between
       two statements.
-    ask: How do you take a pair, how do you know that you got it, and why?
+    ask: How do you take a pair, and how do you know that you got it?
     controls:
       The checkout:
         Reads the stock, then subtracts one: style=check-then-decrement
@@ -42,9 +42,10 @@ takes:
     harder:
       scenario: last-item?stock=3&buyers=3
       situation: >-
-        After a restock, three pairs are left, and three people buy at once. In the next sale, there's only one again.
-        Checkout now has to run in a transaction, and nothing retries it. Short waits are fine.
-      ask: What do you run?
+        You count the stock of a sneaker in one row in PostgreSQL, and three people buy at once. In one sale, three
+        pairs are left, and in another, only one is. Each checkout has to run in a transaction, and nothing retries it
+        if it fails. Short waits are fine.
+      ask: How does the checkout take a pair, and at which isolation level?
       controls:
         The checkout:
           Reads the stock, then subtracts one: style=check-then-decrement
@@ -77,7 +78,7 @@ takes:
     situation: >-
       A promo code has two uses left, counted in one row in MySQL. Three shoppers redeem it at the same moment. Each
       request runs in a transaction at MySQL's default level, Repeatable Read.
-    ask: How do you enforce the limit, and why?
+    ask: How do you enforce the limit?
     controls:
       The limit is checked:
         By a SELECT, before the UPDATE: style=check-then-decrement
@@ -99,9 +100,10 @@ takes:
       condition sees what the last shopper left, and zero rows means that the code is used up.
     harder:
       situation: >-
-        You move to a data layer that doesn't report how many rows an UPDATE changed. It can lock a row when it reads.
-        The code is rarely busy, so short waits are fine.
-      ask: What do you do now?
+        A promo code has two uses left, counted in one row in MySQL. Three shoppers redeem it at the same moment, each
+        in a transaction at Repeatable Read. Your data layer doesn't report how many rows an UPDATE changed, but it can
+        lock a row when it reads. Short waits are fine.
+      ask: How does a request enforce the limit?
       controls:
         The request:
           Subtracts WHERE a use is left, and commits: style=guarded-update&row-count=off

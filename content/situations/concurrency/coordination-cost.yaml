@@ -10,7 +10,7 @@ takes:
       Two regions record a wallet's deposits and withdrawals as entries with unique IDs, and merge them later. The
       balance is $80, and it must never go negative. The link can fail for hours, and both regions should still take
       deposits and some withdrawals.
-    ask: What may each region accept on its own, and why?
+    ask: What may each region accept on its own?
     options:
       - text: Any deposit, and withdrawals from its own $40 share.
       - text: Any deposit, and withdrawals that its copy of the balance covers.
@@ -26,11 +26,17 @@ takes:
     lesson: >-
       Withdrawals that are each valid can merge into an overdraft, so each region gets its share in advance, and has to
       ask for more. Deposits can't break the rule.
+    answer: >-
+      I'd let each region take any deposit, and withdrawals from its own $40 share. A deposit can't overdraw the wallet,
+      so it needs no coordination. The shares add up to the balance, so whatever each region spends, the merged result
+      can't go negative. If each checked only its copy of the balance, both could pay out the same $80. The cost is that
+      a region has to ask for more once its share is gone. While the link is down, it may refuse a withdrawal that the
+      wallet could cover.
   - id: likes-and-usernames
     situation: >-
       Your social app takes writes in two regions, and merges them later. Users like posts, and pick usernames. Each
       like has to be counted eventually, and a confirmed username must belong to one user for good.
-    ask: Which of these writes need coordination between the regions, and why?
+    ask: Which of these writes need coordination between the regions?
     options:
       - text: Usernames do, and likes don't.
       - text: Likes do, and usernames don't.
@@ -44,3 +50,9 @@ takes:
     lesson: >-
       Two sign-ups that are each valid can merge into a duplicate, so a region has to ask, or own that name in advance.
       No merge of likes can break a rule.
+    answer: >-
+      I'd coordinate usernames, and not likes. I ask whether two changes that are each valid can merge into something
+      invalid. Likes can't, because they add up in any order. But two regions can each give out the same name, so a
+      region has to ask first, or own that name in advance. A merge rule comes too late, since I've already told both
+      users that the name is theirs. The cost is that some sign-ups need a round trip, and have to wait or fail while
+      the link is down.

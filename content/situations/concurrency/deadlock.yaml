@@ -10,7 +10,7 @@ takes:
     situation: >-
       A transfer locks two accounts. Account A, which has the lower ID, pays B just as B pays A. Support also runs a
       script that you can't change, and it locks accounts in any order.
-    ask: How do your transfers lock, and why?
+    ask: How do your transfers lock?
     controls:
       A transfer first locks:
         The payer: t1=ab&t2=ba
@@ -37,11 +37,17 @@ takes:
     lesson: >-
       If everyone locks in order of ID, the waits can't form a cycle. Detection and a retry are the safety net for code
       that doesn't follow that order.
+    answer: >-
+      I'd have every transfer lock the lower ID first, no matter who pays. Then the second transfer waits at the first
+      lock, holding nothing, so no cycle can form. Locking the payer first sounds consistent, but it gives these two
+      transfers opposite orders. The script doesn't follow my order, so I also let the database detect a cycle and abort
+      one side, since waiting never ends a deadlock. The cost is that I need both accounts up front, and code that
+      retries an aborted transfer.
     harder:
       situation: >-
-        The script is gone, and accounts are now spread over two shards, each with its own IDs. A is account 7 on shard
-        2, and B is account 7 on shard 1. They pay each other again.
-      ask: How do your transfers lock now?
+        A transfer locks two accounts, and nothing else locks them. Accounts are spread over two shards, and each shard
+        has its own IDs. A is account 7 on shard 2, and B is account 7 on shard 1. A pays B just as B pays A.
+      ask: Which account does a transfer lock first, and what happens if two wait for each other?
       controls:
         A transfer first locks:
           The lower ID, or the payer in a tie: t1=ab&t2=ba
@@ -64,6 +70,12 @@ takes:
             Your order depends on who pays, so the two transfers started on different shards. The abort ends the
             deadlock, but it doesn't prevent the next one.
       lesson: The order has to rank any two locks the same way for everyone. Shard and ID together leave no ties.
+      answer: >-
+        I'd lock by shard first, and then by ID. That pair ranks any two accounts the same way for everyone, so both
+        transfers start with B, and the second one waits while it holds nothing. The ID alone leaves a tie here, and
+        breaking it by who pays gives the two transfers opposite orders. With no cycle possible, detection is only a
+        safety net. The cost is that I have to know both accounts up front, and all future code has to follow the same
+        order.
 
   - id: restock-job
     scenario: lock-order?t1=ba
@@ -73,7 +85,7 @@ takes:
       A vendor's restock job locks product rows from the highest ID down, and you can't change it. Your checkout locks
       the products in a cart. Both need products A and B, and A has the lower ID. Now and then, a foreign key also takes
       a lock out of order.
-    ask: How does your checkout lock, and why?
+    ask: How does your checkout lock?
     controls:
       Checkout first locks:
         The lowest ID: t2=ab
@@ -98,12 +110,18 @@ takes:
     lesson: >-
       Any order prevents cycles if everyone follows it, so you adopt the job's. Detection and a retry cover the locks
       that you don't control.
+    answer: >-
+      I'd lock the highest ID first, because that's what the vendor's job does. Any order prevents a cycle, as long as
+      everyone follows the same one, and mine is the only code that I can change. Lowest first is the usual habit, but
+      then I'd hold A and want B, while the job holds B and wants A. A foreign key can still take a lock out of order,
+      so I let the database detect that and abort one side. That costs an occasional retry.
     harder:
       scenario: lock-order
       situation: >-
-        You now own the restock job, too, and both will use one rule. The foreign key is gone. A teammate wants to lock
-        the scarcest product first. Stock changes all the time, and carts and deliveries list products in any order.
-      ask: What do both sort their locks by?
+        A restock job locks the product rows in a delivery, and a checkout locks those in a cart. Both need products A
+        and B. You own both, they'll follow one rule, and nothing else takes locks. A teammate wants to lock the
+        scarcest product first. Stock changes all the time, and carts and deliveries list products in any order.
+      ask: What do both sort their locks by, and what happens if they wait for each other?
       controls:
         Both sort by:
           Stock, lowest first: t1=ab&t2=ba
@@ -126,3 +144,9 @@ takes:
             {if(t1 = 'ab', 'The stock changed between their two sorts', 'The cart and the delivery listed the products
             differently')}, so one rule gave them opposite orders. The abort ends this deadlock, but not the next.
       lesson: Sort by something that's the same for everyone and never changes, such as the primary key.
+      answer: >-
+        I'd have both sort by product ID. It's the same for everyone and never changes, so both go for the same product
+        first, and the second one waits while it holds nothing. Sorting by stock looks like one rule, but the stock can
+        change between the two sorts, and then they get opposite orders. Detection would only clean up afterward, by
+        aborting one of them. The cost is that each has to know all its products, and sort them, before it takes the
+        first lock.

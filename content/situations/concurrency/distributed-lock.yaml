@@ -13,7 +13,7 @@ takes:
       Workers on several machines take a lock in Redis, read a stock count from your database, and write a new one. They
       renew the lock while they run. They can crash, or freeze for any length of time. A wrong count means that you sell
       what you don't have.
-    ask: What protects the count, how long does the lock last, and why?
+    ask: What protects the count, and how long does the lock last?
     controls:
       The count is protected by:
         The lock alone: precaution=none
@@ -42,9 +42,10 @@ takes:
       scenario: lease-and-fence
       slots: { item: thumbnail, store: bucket }
       situation: >-
-        The same workers also render thumbnails, which takes up to 10 seconds, into a bucket that accepts any write. Two
-        renders give the same file, so a rare duplicate only wastes CPU time.
-      ask: How do you set up this lock?
+        Workers A and B share a lock with a time limit (TTL), so that only one renders a thumbnail. A gets it first.
+        Rendering takes up to 10 seconds, and the file goes to a bucket that accepts any write. Workers can crash or
+        freeze. Two renders give the same file, so a rare duplicate only wastes CPU time.
+      ask: How do you set up the lock?
       controls:
         The lock:
           5 s, not renewed: ttl=5&renewal=off
@@ -77,7 +78,7 @@ takes:
       Two workers share a lock, so that only one builds an expensive report. It takes up to 10 seconds, and the lock
       can't be renewed. Both would upload the same file, to a bucket that accepts any write. Workers can crash, and they
       occasionally freeze.
-    ask: How do you set up the lock, and why?
+    ask: How do you set up the lock?
     controls:
       Lock TTL: { 5 s: ttl=5, 15 s: ttl=15, 30 s: ttl=30 }
       In case A is only frozen, B:
@@ -104,9 +105,10 @@ takes:
     harder:
       slots: { item: balance, store: database }
       situation: >-
-        The job now also reads each customer's balance from your own database, and writes a new one. It still takes up
-        to 10 seconds, and a freeze can last any length of time.
-      ask: What do you set now?
+        Worker A takes a lock, reads a customer's balance from your own database, and writes a new one. That takes up to
+        10 seconds. The lock has a time limit (TTL), and can't be renewed. Worker B is waiting to update the same
+        balance. Workers can crash, or freeze for any length of time.
+      ask: How long does the lock last, and what protects the balance?
       controls:
         Lock TTL: { 15 s: ttl=15, 30 s: ttl=30 }
         The balance is protected by:
@@ -120,12 +122,12 @@ takes:
           headline: A wakes up without its lock, and overwrites B's balance.
           reply: >-
             A froze for {pause} seconds{if(precaution = 'recheck', ', right after its second look', '')}, and then
-            overwrote B's balance. Two holders used to waste work, and now they lose money.
+            overwrote B's balance. With a balance at stake, two holders can lose money.
         - need: If A crashes, B starts within 20 seconds.
           cases: [crash=on&pause-start=1]
           always: takeover <= 20
           headline: A crashes, and B starts {takeover} seconds later.
           reply: A crashed, and B waited {takeover} seconds. With the database's check, a longer TTL adds no safety.
       lesson: >-
-        It's the same lock with the same rare overlap, but now the overlap corrupts data, so the database has to check
-        each write.
+        A frozen worker can outlive any lock that expires, and overlap with the next holder. Here, that corrupts data,
+        so the database has to check each write.

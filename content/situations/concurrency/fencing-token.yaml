@@ -13,7 +13,7 @@ takes:
       Workers read a ledger file, change it, and write it back, under a lock that can't be renewed. A job takes up to 10
       seconds, and a worker can freeze for any length of time. Each new holder gets a higher token, and you can change
       the storage service.
-    ask: How do you keep the ledger right, and why?
+    ask: How do you keep the ledger right?
     controls:
       Against a late write:
         A checks its lock, then writes: precaution=recheck
@@ -58,9 +58,11 @@ takes:
       shows its token before it reads.
     harder:
       situation: >-
-        The lock can be renewed now, and takeovers have to be faster. Storage still checks tokens. A teammate says that
-        with renewal, B no longer needs the extra request before it reads.
-      ask: What do you set now?
+        Worker A locks a ledger file, reads it, and writes a change, which takes up to 10 seconds. Worker B is next.
+        Workers can crash, or freeze for any length of time. Each new holder gets a higher token, and storage rejects
+        tokens below the highest that it has seen. A teammate says that if you renew the lock, B needs no extra request
+        before it reads.
+      ask: When does storage first see B's token, and how do you set up the lock?
       scenario: lease-and-fence?fencing=on
       controls:
         Storage first sees B's token: { When B writes: announce=off, Before B reads: announce=on }
@@ -97,7 +99,7 @@ takes:
       The controller that holds a lock publishes your routing table, and replaces all of it each time. It renews the
       lock while it runs, but it can freeze for any length of time. Each new holder gets a higher token, and you can
       change the storage service.
-    ask: How do you keep an old controller from undoing a new one's table, and why?
+    ask: How do you keep an old controller from undoing a new one's table?
     controls:
       Who checks the token:
         The controller, right before it writes: renewal=on&precaution=recheck
@@ -126,9 +128,11 @@ takes:
     harder:
       scenario: lease-and-fence?renewal=on&ttl=6
       situation: >-
-        Controllers now read the table, edit a few routes, and write it back. Once storage has confirmed an edit, it has
-        to stay. Storage still rejects a token that's lower than one it has seen.
-      ask: What does a new controller do when it gets the lock?
+        The controller that holds a lock reads your routing table, edits a few routes, and writes it back. Confirmed
+        edits have to stay. Controller A keeps renewing its lock's 6-second TTL, but can freeze for any length of time,
+        and then B takes over. Each new holder gets a higher token, and storage rejects a token that's lower than one it
+        has seen.
+      ask: What does B do when it gets the lock?
       controls:
         It:
           Reads right away: fencing=on

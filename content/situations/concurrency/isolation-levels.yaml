@@ -11,7 +11,7 @@ takes:
       A customer's checking and savings accounts are two rows in PostgreSQL, and their total must not go negative. A
       withdrawal is one transaction: it reads both with a plain SELECT, checks the total, and subtracts from one. Two
       withdrawals can run at the same time, one on each account.
-    ask: Without adding locks, which isolation level do you need, what does it cost, and why?
+    ask: Without adding locks, which isolation level do you need, and what does it cost?
     options:
       - text: Serializable, and an aborted withdrawal starts over from its first read.
       - text: Repeatable Read, and I rerun the whole transaction after a conflict.

@@ -12,7 +12,7 @@ takes:
     situation: >-
       Worker A locks an invoice, works on it for up to 10 seconds, and saves it to your own storage. Worker B is next in
       line. Workers crash, and they freeze in garbage collection or a VM migration, for any length of time.
-    ask: How do you set up the lock, and why?
+    ask: How do you set up the lock?
     controls:
       Lock TTL: { 5 s: ttl=5, 15 s: ttl=15, 30 s: ttl=30 }
       A renews the lock: { Never: renewal=off, Every third of the TTL: renewal=on }
@@ -52,9 +52,10 @@ takes:
     harder:
       scenario: lease-and-fence?fencing=on&announce=on
       situation: >-
-        Storage still rejects an older holder. You now run thousands of these jobs, and their renewals are overloading
-        the lock service. Customers will accept a slightly slower takeover.
-      ask: What do you set now?
+        Worker A locks an invoice, works on it for up to 10 seconds, and saves it. Workers can crash. If A's lock
+        expires, worker B takes over, and storage rejects A's write. You run thousands of these jobs, and their lock
+        renewals are overloading the lock service. After a crash, customers will accept a wait of 10 seconds.
+      ask: How long does the lock last, and does A renew it?
       controls:
         Lock TTL: { 5 s: ttl=5, 9 s: ttl=9, 15 s: ttl=15, 30 s: ttl=30 }
         A renews the lock: { Never: renewal=off, Every third of the TTL: renewal=on }
@@ -73,12 +74,12 @@ takes:
           reply: >-
             Without renewal, A's lock ended after {lease_ends} seconds of a 10-second job. B took over, and storage
             rejected a healthy worker.
-        - need: That job renews its lock at most three times.
+        - need: A 10-second job renews its lock at most three times.
           cases: [pause-start=10&pause=0]
           always: renewals <= 3
           headline: One job renews its lock {renewals} times.
           reply: >-
-            Each job still renews {renewals} times. You were allowed a slower takeover, and a longer TTL is how you turn
+            Each job renews {renewals} times. A takeover may take up to 10 seconds, and a longer TTL is how you turn
             that into fewer renewals.
       lesson: >-
         The TTL trades takeover time against renewal traffic. You can tune it freely, because storage, not the TTL,
@@ -91,7 +92,7 @@ takes:
       Worker A locks a payout, works on it for up to 8 seconds, and saves it to your own database. The lock can't be
       renewed, and worker B is next in line. The longest pause on your dashboards is 12 seconds, so a teammate says that
       a 30-second TTL settles it.
-    ask: How do you set up the lock, and why?
+    ask: How do you set up the lock?
     controls:
       Lock TTL: { 5 s: ttl=5, 10 s: ttl=10, 20 s: ttl=20, 30 s: ttl=30 }
       Against a late write:
@@ -126,13 +127,14 @@ takes:
       cover pauses, which have no bound, so the database rejects the late write.
     harder:
       situation: >-
-        Payouts are more urgent now, and your new lock client can renew from a background thread. Your teammate says
-        that a live worker will never lose its lock again, so the database's check can go.
-      ask: What do you set now?
+        Worker A locks an urgent payout, works on it for up to 8 seconds, and saves it to your own database. Worker B is
+        next in line. Workers can crash or pause. Your lock client can renew from a background thread. A teammate says
+        that a live worker then never loses its lock, so the database doesn't have to check who's writing.
+      ask: How do you set up the lock, and which writes does the database accept?
       controls:
         Lock TTL: { 5 s: ttl=5, 10 s: ttl=10, 30 s: ttl=30 }
         A renews the lock: { Every third of the TTL: renewal=on, Never: renewal=off }
-        The database's check: { Remove it: fencing=off, Keep it: fencing=on&announce=on }
+        The database: { Accepts any write: fencing=off, Rejects an older holder: fencing=on&announce=on }
       require:
         - need: A paused worker never overwrites a saved payout.
           cases: [pause-start=4&pause=12, pause-start=4&pause=25, pause-start=4&pause=40, pause-start=4&pause=60]
@@ -140,7 +142,7 @@ takes:
           headline: A wakes up without its lock, and overwrites B's payout.
           reply: >-
             A paused for {pause} seconds, {if(renewal = 'on', 'and its renewal thread paused with it', 'and its lock
-            expired')}. Without the check, nothing stopped its late write, and no TTL covers every pause.
+            expired')}. Without a check in the database, nothing stopped its late write, and no TTL covers every pause.
         - need: If A crashes, B takes over within 6 seconds.
           cases: [crash=on&pause-start=1]
           always: takeover <= 6
@@ -155,4 +157,4 @@ takes:
           reply: A never renewed, so its lock ended after {lease_ends} seconds, in the middle of a healthy job.
       lesson: >-
         Renewal lets the TTL be shorter than the job. But a paused process can't renew, and a pause has no bound, so the
-        database's check stays.
+        database has to reject its late write.

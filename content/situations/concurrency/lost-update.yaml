@@ -13,7 +13,7 @@ takes:
       Two requests add credit to one wallet in PostgreSQL, each in a transaction. Your code reads the balance, calls a
       coupon service to work out the new one, and writes it. That call uses up the coupon, so a request can't start
       over.
-    ask: How do you protect the balance, and why?
+    ask: How do you protect the balance?
     controls:
       The code:
         Reads, then writes: style=read-then-write
@@ -43,9 +43,10 @@ takes:
     harder:
       scenario: lost-update?clients=2&style=read-then-write
       situation: >-
-        The wallet moves to a vendor's library, without coupons. It reads the balance and writes it back in one
-        transaction, with no lock or version check, and you can't change its SQL. It does retry aborted transactions.
-      ask: Where do you run it?
+        Two requests add credit to one wallet at the same moment, through a vendor's library. It reads the balance and
+        writes a new one in one transaction, with no lock or version check. You can't change its SQL, but it does retry
+        aborted transactions.
+      ask: On which database, and at which isolation level, do you run the library?
       controls:
         Database and level:
           PostgreSQL, Read Committed: isolation=read-committed
@@ -57,8 +58,8 @@ takes:
           headline: Both credits are saved, and the balance has only one.
           reply: >-
             {if(isolation = 'read-committed', 'At Read Committed, the second write waits, and then overwrites the
-            first.', 'The level has the same name, but MySQL lets the second write overwrite the first.')} Nothing
-            aborts, so the library has nothing to retry.
+            first.', 'At Repeatable Read, MySQL lets the second write overwrite the first.')} Nothing aborts, so the
+            library has nothing to retry.
       lesson: >-
         At Repeatable Read, PostgreSQL aborts a transaction that writes a row that changed after its snapshot, and the
         retry reads the new balance. MySQL's level of the same name doesn't.
@@ -69,7 +70,7 @@ takes:
     situation: >-
       A post's likes are counted in one row in PostgreSQL, and three arrive at once. The endpoint has no retry. Your app
       servers sometimes stall for seconds between two statements, including right before a COMMIT.
-    ask: How do you add a like, and why?
+    ask: How do you add a like?
     controls:
       The code:
         Reads, then writes: style=read-then-write
@@ -105,9 +106,10 @@ takes:
       database, never for your code.
     harder:
       situation: >-
-        The count becomes a ranking score. Your code has to compute the new score from the old one, which is quick, and
-        safe to repeat. Servers still stall.
-      ask: How do you update it now?
+        A post's ranking score is in one row in PostgreSQL, and three app servers update it at once. Your code has to
+        compute the new score from the old one, which is quick, and safe to repeat. The servers sometimes stall for
+        seconds between two statements.
+      ask: How do you update the score?
       slots: { actor: server, item: update, total: score }
       controls:
         The code:

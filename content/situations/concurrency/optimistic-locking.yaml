@@ -12,7 +12,7 @@ takes:
       Up to five services update one order at the same moment, each with a version check. Now and then, an import hits
       one order with 20 writers, and may get errors. An attempt takes 100 ms. Plan for the worst case, in which the
       losers all retry right away, in step.
-    ask: What does a service do after a conflict, how often, and why?
+    ask: What does a service do after a conflict, and how many times?
     controls:
       After a conflict: { Send the save again: resend=blind, Read again and redo it: resend=re-read }
       Retries: { 0: retries=0, 3: retries=3, 4: retries=4, 5: retries=5, 10: retries=10, Unlimited: retries=unlimited }
@@ -42,8 +42,11 @@ takes:
       The loser has to read the new version and redo its change. Each round has one winner, so five writers can need
       four retries, and the limit keeps a hot row from tying up requests.
     harder:
-      situation: Now up to eight services collide, and a request may take a second.
-      ask: What do you set?
+      situation: >-
+        Up to eight services update one order at the same moment, each with a version check. An occasional import hits
+        one order with 20 writers, and may get errors. An attempt takes 100 ms, and a whole request may take one second.
+        Plan for the worst case, in which the losers all retry right away, in step.
+      ask: What does a service do after a conflict, and how many times?
       controls:
         After a conflict: { Send the save again: resend=blind, Read again and redo it: resend=re-read }
         Retries:
@@ -56,9 +59,9 @@ takes:
             Only {successes} of {writers} changes {if(successes = 1, 'is', 'are')} saved.
             {if(writers = 3, 'Three services collide here.', 'The picture shows only the first four, which succeed.')}
           reply: >-
-            {if(resend = 'blind', 'One service won, and the others keep sending the version that it replaced.',
-            'Each round still has one winner, and your retries run out before everyone has had a turn.')} That leaves
-            {failed} of the {writers} changes unsaved.
+            {if(resend = 'blind', 'One service won, and the others keep sending the version that it replaced.', 'Each
+            round has just one winner, and your retries run out before everyone has had a turn.')} That leaves {failed}
+            of the {writers} changes unsaved.
         - need: During an import, no request runs over 1,000 ms.
           cases: [writers=20]
           always: time <= 1000
@@ -77,7 +80,7 @@ takes:
       Up to three jobs update one product's row at the same moment, each with a version check. In a flash sale, 50 do,
       and it's fine if most of them get an error. Plan for the worst case, in which the losers all retry right away, in
       step.
-    ask: How does a job retry, and why?
+    ask: How does a job retry?
     controls:
       After a conflict: { Send the save again: resend=blind, Read again and redo it: resend=re-read }
       Retries: { 0: retries=0, 1: retries=1, 2: retries=2, 3: retries=3, 5: retries=5, Unlimited: retries=unlimited }
@@ -108,9 +111,10 @@ takes:
       scenario: lost-update?clients=3&isolation=read-committed
       slots: { actor: job, item: sale, total: sales count, store: database }
       situation: >-
-        The product also has a sales count, in a row of its own. Every sale adds one to it, and sales keep arriving
-        together.
-      ask: How do you update the count?
+        A product's sales count is in a database row of its own. For every sale, a job adds one to it, in a transaction
+        at Read Committed. Sales keep arriving together, three at a time. Your team protects its other rows with version
+        checks.
+      ask: How does a job update the count?
       controls:
         Each job:
           Writes with a version check: style=compare-and-set
@@ -120,7 +124,9 @@ takes:
         - need: Every sale is counted.
           always: value_is_acknowledged
           headline: Three sales can count as {lowest}.
-          reply: The jobs read the same count, and write over each other. Without the check, the conflicts go unnoticed.
+          reply: >-
+            The jobs read the same count, and write over each other. With nothing to check their writes, the conflicts
+            go unnoticed.
         - need: No job has to start over.
           always: refused = 0
           headline: Jobs that read the same count have to start over.

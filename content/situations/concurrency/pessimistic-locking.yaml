@@ -12,7 +12,7 @@ takes:
       In PostgreSQL, a deposit has locked an account's row with FOR UPDATE, and will commit in two seconds. A withdrawal
       arrives now. It reads the balance, and your code decides from that whether to allow it. It can wait, but it has no
       retry.
-    ask: How does the withdrawal read the balance, and why?
+    ask: How does the withdrawal read the balance?
     controls:
       The read:
         SELECT: statement=select
@@ -39,8 +39,9 @@ takes:
     harder:
       names: { T1: Deposit, T2: Page }
       situation: >-
-        The account page reads the same row while a deposit has it locked. It only displays the balance, and a teammate
-        worries that it could show a deposit that later rolls back.
+        In PostgreSQL, a deposit has locked an account's row with FOR UPDATE, and needs two more seconds to finish.
+        Meanwhile, the account page reads that row. The page only displays the balance, and a teammate worries that it
+        could show a deposit that later rolls back.
       ask: How does the page read the balance?
       controls:
         The read:
@@ -72,7 +73,7 @@ takes:
       to another table. Just after the job has read the history, a deposit locks the account's row. It adds to the
       history and the balance, and commits while the job is still running. You can't reorder the job's reads, but it's
       rerun if it fails.
-    ask: How does the job read the balance of that locked row, and why?
+    ask: How does the job read the balance of that locked row?
     controls:
       Isolation level:
         Repeatable Read: isolation=repeatable-read
@@ -98,9 +99,10 @@ takes:
       the job took the lock before its first read, Read Committed would be enough.
     harder:
       situation: >-
-        You can reorder the job now, so it reads the balance first, and the history afterward. But it's no longer rerun.
-        Again, a deposit has the row locked when the job gets there.
-      ask: How does the job read the balance now?
+        In one PostgreSQL transaction, a job reads an account's balance, then its history, and saves a closing statement
+        to another table. When the job starts, a deposit has the account's row locked. The deposit adds to the balance
+        and the history, and commits two seconds later. The job can wait, but nothing reruns it if it fails.
+      ask: How does the job read the balance, and at which isolation level?
       controls:
         Isolation level:
           Read Committed: isolation=read-committed

@@ -11,7 +11,7 @@ takes:
     situation: >-
       A flight has one seat left, counted in one row in PostgreSQL. Two travelers book at the same moment. Each booking
       runs in a transaction, and the endpoint has no retry.
-    ask: How do you check for a seat and take it, and why?
+    ask: How do you check for a seat and take it?
     controls:
       The booking:
         Checks, then subtracts one: style=check-then-decrement
@@ -41,9 +41,10 @@ takes:
       scenario: lost-update?clients=2
       slots: { actor: booking, total: total }
       situation: >-
-        A booking also reads the traveler's miles, adds to them, and writes the total back. She books two different
-        flights at the same moment. There's still no retry.
-      ask: What do you do about the miles?
+        A flight booking runs in a PostgreSQL transaction at Read Committed. It locks the flight's row, and takes a
+        seat. Then it reads the traveler's miles, adds to them, and writes the total back. One traveler books two
+        different flights at the same moment, and nothing retries a booking that fails.
+      ask: What do you do to keep her miles right?
       controls:
         The fix:
           None, since it's in a transaction: style=read-then-write&isolation=read-committed
@@ -61,7 +62,8 @@ takes:
           always: most_aborted = 0
           headline: The second booking is aborted.
           reply: The stricter level catches the race by aborting one booking, and nothing retries it.
-      lesson: It's another gap between a read and a write. With the math in the UPDATE, the two are one step.
+      lesson: >-
+        Another booking can get in between the read and the write. With the math in the UPDATE, the two are one step.
 
   - id: double-tap
     scenario: duplicate-delivery
@@ -70,7 +72,7 @@ takes:
       A referral pays one $20 bonus, as a credit in the database that also holds the claims. Under an in-memory mutex,
       your handler checks for a claim, pays, and records the claim, each in its own transaction. A customer taps twice,
       and the taps reach different servers. If a server crashes, its locks are released, and the app retries.
-    ask: How do you pay the bonus exactly once, and why?
+    ask: How do you pay the bonus exactly once?
     controls:
       The handler:
         Checks, pays, then records: consumer=check-effect-mark
@@ -99,15 +101,17 @@ takes:
       commits with the claim, so you don't need a lock of your own.
     harder:
       situation: >-
-        Claims move to a store with no constraints, conditional writes, or transactions. Support can pay a missed bonus,
-        but can't take one back. Assume that a lock is held until its handler finishes or crashes.
-      ask: What do you do now?
+        A referral pays one $20 bonus. Your handler checks for an earlier claim, and then has to pay and record the
+        claim. The store has no constraints, conditional writes, or transactions. A customer's two taps reach different
+        servers. A lock lasts until its handler finishes or crashes, and the app retries after a crash. Support can pay
+        a missed bonus, but can't take one back.
+      ask: In what order does the handler work, and where do you keep its lock?
       controls:
         The handler:
           Checks, records, then pays: consumer=mark-then-effect
           Checks, pays, then records: consumer=check-effect-mark
         The lock:
-          Stays in each server's memory: deliveries=concurrent
+          Is in each server's memory: deliveries=concurrent
           Is shared by all servers: deliveries=in-sequence
       require:
         - need: Two taps at the same moment pay one bonus.
@@ -115,8 +119,8 @@ takes:
           always: exactly_once
           headline: Both taps pay the bonus.
           reply: >-
-            Both servers checked before either had recorded the claim. The store no longer stops the second one, and
-            neither does a mutex on another machine.
+            Both servers checked before either had recorded the claim. The store can't stop the second one, and neither
+            can a mutex on another machine.
         - need: A crash never pays the bonus twice.
           cases: [crash=after-step-1, crash=after-step-2, crash=after-step-3]
           always: most_effects <= 1

@@ -12,7 +12,7 @@ takes:
       Your clients take a Redlock with a 10-second TTL, and sometimes reach only a bare majority of the masters. By
       default, a master keeps locks in memory, and is back a second after a crash. For now, clocks behave, and clients
       finish in time.
-    ask: How many masters do you run, how does one come back from a crash, and why?
+    ask: How many masters do you run, and how does one come back from a crash?
     controls:
       Masters: { 3: n=3, 5: n=5, 7: n=7 }
       A crashed master:
@@ -46,12 +46,13 @@ takes:
       scenario: lease-and-fence?pause-start=2&pause=60
       slots: { item: price list }
       situation: >-
-        The lock now guards a price list, and old prices must never overwrite new ones. An update takes about two
-        seconds, but a worker's VM can freeze for any length of time. You can change the lock and the storage.
-      ask: What do you use?
+        Workers A and B take turns updating a price list. They use Redlock, a lock with a TTL that's held on a majority
+        of Redis masters. Old prices must never overwrite new ones. An update takes about two seconds, but a worker's VM
+        can freeze for any length of time. You can change the lock and the storage.
+      ask: Which lock do you use, and with what TTL?
       controls:
         The lock:
-          Redlock as it is: fencing=off
+          Redlock alone: fencing=off
           etcd, and storage checks tokens: fencing=on&announce=on
           Redlock, renewed while working: renewal=on
         TTL: { 10 s: ttl=10, 30 s: ttl=30 }
@@ -79,7 +80,7 @@ takes:
       A Redlock on five masters keeps a report from running twice. The masters keep locks only in memory, and a worker
       may reach just three. On a bad day, collecting their answers takes 2 seconds. The report then takes up to 9 more,
       with no renewals or pauses.
-    ask: What's your TTL, when does a crashed master rejoin, and why?
+    ask: What's your TTL, and when does a crashed master rejoin?
     controls:
       TTL: { 5 s: ttl=5000, 10 s: ttl=10000, 15 s: ttl=15000 }
       A crashed master rejoins: { After one TTL: restart=delayed, Right away: restart=without-fsync }
@@ -103,9 +104,11 @@ takes:
     harder:
       scenario: redlock?n=5&elapsed=2000&reached=majority&restart=none&ttl=15000&jump=30000
       situation: >-
-        Last night, the report ran twice, although nothing crashed or paused. The logs show that NTP set one master's
-        clock forward, and next time it could be by any amount.
-      ask: What do you change?
+        A Redlock on five masters, with a 15-second TTL, keeps a report from running twice. The masters keep locks only
+        in memory, and a worker may reach just three. Last night, two workers held the lock at once, although nothing
+        crashed or paused. Time synchronization (NTP) had set one master's clock forward, and next time it could be by
+        any amount.
+      ask: What do you change about the masters?
       controls:
         The masters:
           Sync every lock to disk: restart=with-fsync

@@ -13,7 +13,7 @@ takes:
       A team has two admins, each with a row in PostgreSQL, and both step down at the same moment. Each transaction
       counts the admins, and updates its own row if there are at least two. You can't change the schema, and the
       endpoint has no retry.
-    ask: How do you keep one admin, and why?
+    ask: How do you keep one admin?
     controls:
       Isolation level:
         Read Committed: level=read-committed
@@ -39,11 +39,18 @@ takes:
     lesson: >-
       Locking every row that the rule depends on makes the two transactions conflict. At Read Committed, the second one
       waits, counts one admin, and declines.
+    answer: >-
+      I'd lock every admin row that I count, in ID order, at Read Committed. The rule depends on both rows, so locking
+      only my own lets both transactions count two admins and commit. That's write skew. With all the rows locked, the
+      second transaction waits, then counts one admin, and declines. Serializable would keep an admin too, but by
+      aborting a transaction, and this endpoint has no retry. The cost is that changes to one team's admins take turns,
+      and all of them have to take these locks.
     harder:
       situation: >-
-        You move to a database that has only snapshot isolation, and no locking reads. You can change the schema now,
-        and failed transactions are retried.
-      ask: What keeps one admin?
+        A team has two admins, each with a row, and both step down at the same moment. Each transaction counts the
+        admins, and updates its own row if there are at least two. Your database has only snapshot isolation, and no
+        locking reads. You can change the schema, and failed transactions are retried.
+      ask: How do you make sure that the team keeps one admin?
       scenario: write-skew?doctors=2&level=snapshot
       controls:
         Each transaction:
@@ -58,8 +65,14 @@ takes:
             Each wrote its own row, which no one else had touched. Snapshots and row versions only catch two writes to
             the same row.
       lesson: >-
-        Now both write the same row, and snapshot isolation does catch that. One is aborted, and its retry finds only
-        one admin.
+        With a shared count, both transactions write the same row, and snapshot isolation catches that. One is aborted,
+        and its retry finds only one admin.
+      answer: >-
+        I'd keep an admin count on the team's row, and have each transaction lower it as the admin steps down. Snapshot
+        isolation only catches two writes to the same row, so I give them a row that both have to write. One commits,
+        and the other is aborted. Its retry finds one admin, and declines. A version on each admin's own row doesn't
+        help, because no one else touches that row. The cost is some retries, and a count that every change to the
+        admins has to keep right.
 
   - id: last-server
     scenario: write-skew?doctors=2
@@ -68,7 +81,7 @@ takes:
       Two servers are in rotation, each with a row in PostgreSQL, and both start a deploy at the same moment. Each
       counts the servers in rotation, and drains itself if there are at least two. Your database proxy rejects locking
       reads, and the deploy script has no retry.
-    ask: How do you keep one server in rotation, and why?
+    ask: How do you keep one server in rotation?
     controls:
       Isolation level:
         Read Committed: level=read-committed
@@ -94,12 +107,19 @@ takes:
     lesson: >-
       The rule now lives in one row that both have to update. At Read Committed, the second UPDATE waits, checks the new
       count, and changes nothing.
+    answer: >-
+      I'd keep a shared count of the servers in rotation, and lower it only if it's at least two, at Read Committed. Now
+      both deploys have to update the same row. The second one waits, checks the new count, and changes nothing, so its
+      server stays. A version on each server's own row would pass for both, because they write different rows. A
+      stricter level would abort a deploy, and the script doesn't retry. The cost is that deploys take turns on that
+      row, and I have to keep the count right.
     harder:
       scenario: write-skew?doctors=3&repair=none
       situation: >-
-        A vendor's tool takes over deploys, for three servers. It counts the rows and updates its own, and you can't
-        change its SQL or its tables. It retries on errors.
-      ask: At which isolation level do you run it?
+        Three servers are in rotation, each with a row in PostgreSQL, and all start a deploy at the same moment. Each
+        runs a vendor's tool. In one transaction, it counts the servers in rotation, and marks its own row as drained if
+        there are at least two. You can't change the tool's SQL or its tables. It retries on errors.
+      ask: At which isolation level do you run the tool?
       controls:
         Isolation level:
           Read Committed: level=read-committed
@@ -115,3 +135,9 @@ takes:
       lesson: >-
         Serializable also tracks what each transaction has read, and aborts those that relied on a row that another one
         changed. The tool's retries then see the new count.
+      answer: >-
+        I'd run it at Serializable. Each transaction reads all three rows and writes only its own, so at snapshot
+        isolation or Read Committed, nothing conflicts, and all three servers can drain. That's write skew. Serializable
+        also tracks what each transaction has read, and aborts one when the result wouldn't match any one-at-a-time
+        order. The tool retries, sees the new count, and leaves the last server in rotation. It needs no change to the
+        SQL, and the cost is some aborts and retries.

@@ -11,7 +11,7 @@ takes:
       Customers edit their carts on a phone and a laptop, sometimes both offline. The sync keeps the cart with the later
       timestamp, and items go missing. You find a laptop whose clock is five minutes fast, and a teammate wants to fix
       the clocks.
-    ask: What do you change, and why?
+    ask: What do you change?
     controls:
       The clocks: { Leave them: fast-clock=on, Make them exact: fast-clock=off }
       The sync:
@@ -36,9 +36,10 @@ takes:
     harder:
       scenario: lww-skew?skew=5&delay=3
       situation: >-
-        For the delivery address, only the latest value matters. A customer saves it through server A, and corrects it 3
-        seconds later through server B, before the servers have synced. A's clock is 5 seconds fast.
-      ask: How do you stamp the writes?
+        Two servers store a customer's delivery address, and keep the write with the largest timestamp. Only the latest
+        address matters. She saves it through server A, and corrects it 3 seconds later through server B, before the
+        servers have synced. A's clock is 5 seconds fast.
+      ask: How do you stamp the writes, and what does her app send to B?
       controls:
         Timestamps come from:
           The server's wall clock alone: stamp=wall-clock
@@ -64,7 +65,7 @@ takes:
       Two bots set a ticket's status through different servers, sometimes only milliseconds apart, and only the latest
       status matters. The servers keep the write with the largest stamp, and may not have heard from each other in
       between. Server A's clock is 5 seconds fast. A write can afford a round trip to another server.
-    ask: How do you make sure that the later status wins, and why?
+    ask: How do you make sure that the later status wins?
     controls:
       Each write is stamped by:
         Its server's wall clock: stamp=wall-clock
@@ -87,8 +88,9 @@ takes:
       scenario: multi-leader
       slots: { value-a: note A, value-b: note B }
       situation: >-
-        Agents in two regions now add notes to a ticket, which are stored as one value. Each region confirms a write on
-        its own, and you've made the clocks exact. Two agents add a note at the same moment.
+        Support agents in two regions add notes to a ticket, and all of its notes are stored as one value. Each region
+        confirms a write on its own, and then sends it to the other. The clocks are exact. Two agents, one in each
+        region, add a note at the same moment.
       ask: What does a region do when the other's write arrives?
       controls:
         It:

@@ -10,7 +10,7 @@ takes:
       Fifty servers create chat messages, and each needs a unique ID. IDs have to fit in 64 bits, and sort by time to
       within about a second. A server can't make a network call for each ID, and some servers are much busier than
       others.
-    ask: How do you generate the IDs, and why?
+    ask: How do you generate the IDs?
     options:
       - text: A timestamp, an assigned worker number, and a sequence.
       - text: Blocks of a million numbers from one shared counter.
@@ -28,7 +28,7 @@ takes:
     situation: >-
       Laptops create documents while they're offline, and each document needs a unique ID right away. Anyone who knows
       the ID can open the document, so IDs must be impossible to guess. Their size and order don't matter.
-    ask: How do you generate the IDs, and why?
+    ask: How do you generate the IDs?
     options:
       - text: Version 4 UUIDs, from a secure random generator.
       - text: The time, a device number, and a sequence.

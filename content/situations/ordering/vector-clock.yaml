@@ -12,7 +12,7 @@ takes:
       A customer edits her cart on her phone and her laptop, and either can make any number of edits offline. Their
       clocks are exact. When they sync, you compare the carts' stamps, and keep one cart or both. If you keep both, she
       has to merge them by hand.
-    ask: What stamp does each cart carry, how do you compare them, and why?
+    ask: What stamp does each cart carry, and how do you compare them?
     controls:
       Each cart carries:
         The time of its last edit: stamp=wall-clock
@@ -46,9 +46,10 @@ takes:
     harder:
       scenario: cart-merge?merge=ask&edits=in-turn&fast-clock=on
       situation: >-
-        You drop offline editing: one device edits at a time, and always starts from the latest cart. Old copies still
-        turn up in syncs. The new format has room for only one number, and a device's clock can be minutes off.
-      ask: What do you use now?
+        A customer edits her cart on a phone and a laptop, one at a time, and always starts from the latest cart. Old
+        copies can turn up when the devices sync. The sync compares the carts' stamps, and keeps one cart, or both for
+        her to merge by hand. A stamp has room for only one number, and a device's clock can be minutes off.
+      ask: What stamp does each cart carry, and what does the sync keep?
       controls:
         Each cart carries:
           The time of its last edit: stamp=wall-clock
@@ -66,7 +67,7 @@ takes:
         - need: She only merges if each cart has an edit the other lacks.
           always: no_false_conflict
           headline: She has to merge her cart with its own older version.
-          reply: Every edit builds on the last one now, so there are no conflicts, and you still made her merge.
+          reply: Every edit builds on the last one, so there are no conflicts, and you made her merge anyway.
       lesson: >-
         If every edit has seen the one before it, one counter puts them in order, whatever the clocks say. You only need
         a vector when edits can be concurrent.
@@ -78,7 +79,7 @@ takes:
       A shopping list syncs between a phone and a laptop, which both work offline. Each copy carries a vector: (2, 0)
       has two edits from the phone, and none from the laptop. People add and remove items, and a copy holds only its
       current items.
-    ask: When does one copy replace the other, what happens otherwise, and why?
+    ask: When does one copy replace the other, and what happens otherwise?
     controls:
       A copy replaces another if its vector:
         Has a higher total: replace=higher-total
@@ -116,9 +117,11 @@ takes:
       it. Otherwise, the copies conflict: vectors detect that, but your app or its user has to merge them.
     harder:
       situation: >-
-        Users hate being asked, so the app has to merge on its own. You can now store more with each item. A teammate
-        also wants to drop the vectors, and keep one version number for the list.
-      ask: What do you choose now?
+        A shopping list syncs between a phone and a laptop, and people add and remove items on both while offline. Each
+        copy carries a vector, which counts each device's edits. The app has to merge conflicting copies without asking
+        anyone, and you can store extra data with each item. A teammate wants to drop the vectors, and keep one version
+        number for the list.
+      ask: When does one copy replace the other, and what happens otherwise?
       controls:
         A copy replaces another if:
           Its vector is at least as high in every entry: stamp=vector

@@ -10,7 +10,7 @@ takes:
       You store small updates to random keys, in a data set that's 50 times the size of memory. Writes far outnumber
       reads. On your B-tree engine, nearly every update reads and rewrites a different page, and the disk is at its
       limit.
-    ask: What would an LSM engine change, and why?
+    ask: What would an LSM engine change?
     options:
       - text: Writes get cheaper, but reads and compaction take more work.
       - text: Writes get cheaper, since each value is written to disk only once.
@@ -30,7 +30,7 @@ takes:
       Your accounts service does 100 lookups by key for each write, and needs steady read latency. Its B-tree engine
       keeps up with the writes easily. A teammate wants to move to an LSM engine, because it won a ten-minute write
       benchmark.
-    ask: Which engine fits this workload, and why?
+    ask: Which engine fits this workload?
     options:
       - text: "The B-tree: a read follows one path, with no compaction to compete with."
       - text: "The LSM tree: its files are sorted, so a read only ever checks one."

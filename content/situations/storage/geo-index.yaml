@@ -9,7 +9,7 @@ takes:
     situation: >-
       You track a million drivers, and need all those within 1 km of a rider, many times a second. They're indexed in
       square cells that are 1 km wide.
-    ask: How do you find them, and why?
+    ask: How do you find them?
     options:
       - text: Read the 3-by-3 block centered on the rider's cell, then filter by distance.
       - text: Read only the rider's own cell, then filter its drivers by distance.

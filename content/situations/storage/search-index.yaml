@@ -10,7 +10,7 @@ takes:
       Your marketplace has 200 million listings in a SQL database. Search uses LIKE with a leading wildcard, and takes
       minutes. You want ranked results for any words, and they may be seconds old, but no edit may go missing for good.
       Checkout needs the current price.
-    ask: How do you build search, and why?
+    ask: How do you build search?
     options:
       - text: Stream the database's changes to a search engine. Checkout stays on SQL.
       - text: Stream the database's changes to a search engine. Checkout reads the engine.
@@ -27,7 +27,7 @@ takes:
       Listings live in a SQL database, and a search engine indexes their text from the database's changes. Sellers have
       to see an edit as soon as they've saved it. To simplify things, a teammate wants to serve every page from the
       index, and drop the table.
-    ask: Which reads do you serve from each, and why?
+    ask: Which reads do you serve from each?
     options:
       - text: Searches from the index, and the seller's own page from the table.
       - text: Everything from the index, with the table kept as a backup.

@@ -11,7 +11,7 @@ takes:
       A table has 100 million orders, and takes many inserts. Support finds one order by its tracking number, which
       scans the whole table. A nightly report adds up all domestic orders, which are half of the rows, spread evenly
       through the table.
-    ask: Which indexes do you add, at what price, and why?
+    ask: Which indexes do you add, and at what price?
     options:
       - text: One on the tracking number, which slows inserts down a bit.
       - text: One on the tracking number, and inserts cost the same.

@@ -9,7 +9,7 @@ takes:
     situation: >-
       The interviewer says, "Design a photo-sharing app," and waits. You have 45 minutes. You've built an image pipeline
       at work, and know it in detail.
-    ask: How do you spend the time, and why?
+    ask: How do you spend the time?
     options:
       - text: Scope and numbers, a simple end-to-end sketch, then the riskiest part and failures.
       - text: Requirements and estimates, then each part in full depth, one after another.

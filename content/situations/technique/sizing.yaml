@@ -9,7 +9,7 @@ takes:
     situation: >-
       A photo app has 10 million daily users. Each uploads one photo a day, which adds one database row, and views 100
       photos of 200 KB each. The peak is three times the average.
-    ask: Roughly what load do you design for, which part is hard, and why?
+    ask: Roughly what load do you design for, and which part is hard?
     options:
       - text: 300 uploads a second and 50 Gbit/s out, so serving photos is the hard part.
       - text: 100 uploads a second and 16 Gbit/s out, so serving photos is the hard part.

@@ -10,7 +10,7 @@ takes:
     situation: >-
       Your service commits an order to its database, and then publishes an event to a broker. After a crash, some orders
       have no event. You need an event for every committed order, and for no other.
-    ask: What do you change, and why?
+    ask: What do you change?
     options:
       - text: Commit only to the database, and publish from an outbox or its log.
       - text: Publish first, and commit once the broker has acknowledged it.

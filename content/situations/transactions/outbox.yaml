@@ -14,7 +14,7 @@ takes:
       Your order service saves an order in PostgreSQL, and publishes an event that makes the warehouse ship it. The
       broker is durable, but can't join a database transaction. The service, and any relay that you add, can crash at
       any step.
-    ask: How does the event get to the warehouse, and why?
+    ask: How does the event get to the warehouse?
     controls:
       The event is:
         Published right after the commit: order=db-then-broker
@@ -49,10 +49,10 @@ takes:
       scenario: outbox-relay?relays=2&transactions=2
       slots: { actor: relay, item: event }
       situation: >-
-        Payments use the outbox, too, and each payment's events have to arrive in order. Events get their IDs from a
-        sequence when they're inserted, and many transactions run at once. The broker keeps the order in which it gets a
-        payment's events.
-      ask: How do relays pick up events?
+        Your payment service saves each event in an outbox table, in the same transaction as the change. Relays publish
+        those rows to a broker. Events get their IDs from a sequence when they're inserted, and many transactions run at
+        once. Each payment's events have to arrive in order, and the broker keeps the order in which it gets them.
+      ask: How do the relays pick up events?
       controls:
         The relays:
           Each lock any unpublished row, with SKIP LOCKED: relay=shared
@@ -81,7 +81,7 @@ takes:
       Each new booking should earn one loyalty bonus, by way of an event in Kafka. You can publish it from the booking
       service, or run a connector that reads committed bookings from the database's log, and saves its position there.
       Either can crash at any step, and restarts as a new Kafka producer, without Kafka transactions.
-    ask: Who publishes the event, what stops a second bonus, and why?
+    ask: Who publishes the event, and what stops a second bonus?
     controls:
       The event is published by:
         The service, inside its database transaction: order=broker-then-db
@@ -115,9 +115,10 @@ takes:
     harder:
       scenario: outbox-relay?relays=2&transactions=2
       situation: >-
-        Payments get an outbox table, where many transactions insert events at once, with IDs from a sequence. Each
-        payment's events have to arrive in order, and Kafka keeps the order in which it gets them.
-      ask: How do you find new events?
+        Your payment service saves its events in an outbox table, and you need a relay to publish them to Kafka. Many
+        transactions insert events at once, with IDs from a sequence. Each payment's events have to arrive in order, and
+        Kafka keeps the order in which it gets them.
+      ask: How do you find the new events to publish?
       slots: { actor: relay, item: event }
       names: { Broker: Kafka }
       controls:

@@ -13,7 +13,7 @@ takes:
       A trip needs a flight, a hotel, and a car, each from a different service, and any of them can be sold out. The
       hotel and the car can be canceled for free, although those calls sometimes fail for a while. The flight is
       nonrefundable, and it's the one that customers care about most.
-    ask: In what order do you book, what if a cancellation fails, and why?
+    ask: In what order do you book, and what if a cancellation fails?
     controls:
       Book the flight:
         First: pivot=1
@@ -44,9 +44,10 @@ takes:
       scenario: duplicate-delivery?consumer=insert-first
       slots: { actor: server, message: cancellation }
       situation: >-
-        Canceling the hotel refunds a deposit to the customer's balance. Your saga retries after a timeout, even if the
-        first call is still running. A customer can have two trips with the same deposit.
-      ask: How does the hotel service make that compensation safe?
+        A saga books trips. When a trip fails, the saga cancels the hotel, and the hotel service refunds a deposit to
+        the customer's balance, in its own database. The saga retries after a timeout, even if the first call hasn't
+        finished. Every call has its own request ID. A customer can have two trips with the same deposit.
+      ask: How does the hotel service make that refund safe to retry?
       controls:
         It recognizes a repeat by:
           The call's own request ID: id=delivery
@@ -89,7 +90,7 @@ takes:
       A gift card order has three steps, in three services: save the order, charge the customer, and send the code. The
       charge can be declined, and sending can be refused, but a code that's been sent can't be taken back. Refunds and
       cancellations sometimes fail for a while. Another service emails a receipt as soon as it sees a confirmed order.
-    ask: How do you design this saga, and why?
+    ask: How do you design this saga?
     controls:
       Send the code:
         Before the charge: pivot=2
@@ -129,9 +130,10 @@ takes:
       scenario: dual-write
       slots: { producer: orchestrator, item: cancellation, consumer: payment service, effect: refund }
       situation: >-
-        When a step fails, the orchestrator saves the cancellation in its database, and asks for a refund with an event.
-        It can crash at any step, and so can any relay. Nothing else looks at a canceled order again.
-      ask: How does the refund get done?
+        An orchestrator runs a saga for each order. When a step fails after the customer has been charged, it saves the
+        cancellation in its database, and asks the payment service for a refund with an event. The orchestrator can
+        crash at any step, and so can any relay that sends its events. Nothing else checks on canceled orders.
+      ask: How is the event sent, and what does the payment service do with it?
       controls:
         The event is:
           Sent after the commit, with retries in memory: order=db-then-broker

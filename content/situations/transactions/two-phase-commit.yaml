@@ -11,7 +11,7 @@ takes:
       An order and its payment are in two databases, and commit with two-phase commit. The coordinator can crash at any
       point, and is then down for a long time. You can run three coordinators that share a log, but a failover takes
       longer than a database's timeout.
-    ask: What does a database do if it voted yes and hears nothing, what do you run, and why?
+    ask: What does a database do if it voted yes and hears nothing, and how many coordinators do you run?
     controls:
       After its timeout, it:
         Aborts: on-timeout=abort
@@ -45,9 +45,10 @@ takes:
     harder:
       scenario: two-phase-commit?n=3&replicated=off
       situation: >-
-        A third database joins, with a vendor's coordinator that you can't replicate. It logs its decision, and then
-        tells the databases one at a time. They can reach each other.
-      ask: What does a database do after its timeout now?
+        An order commits across three databases with two-phase commit. The coordinator comes from a vendor, and you
+        can't replicate it. It logs its decision, and then tells the databases one at a time. It can crash at any point,
+        and is then down for a long time. The databases can reach each other.
+      ask: What does a database do if it voted yes, and times out waiting for the decision?
       controls:
         It:
           Waits for the coordinator: on-timeout=wait
@@ -79,7 +80,7 @@ takes:
       A transfer debits Checking and credits Savings, in two databases that can reach each other. One coordinator logs
       its decision, tells them one at a time, and reports it to the customer, after a restart if necessary. It can crash
       at any point. Almost all transfers commit, and your team wants to stop locks from piling up during a crash.
-    ask: What may a database do once it has voted yes, and why?
+    ask: What may a database do once it has voted yes?
     controls:
       If the coordinator is silent, it:
         Doesn't contact the other database: peers=off
@@ -110,12 +111,13 @@ takes:
     harder:
       scenario: two-phase-commit?n=2
       situation: >-
-        The coordinator crashed right after logging a commit, and both accounts were locked for an hour. That can't
-        happen again, and you have the budget for more machines.
-      ask: What do you change?
+        A transfer debits Checking and credits Savings, in two databases, with two-phase commit. One coordinator logs
+        its decision, and then tells the databases and the customer. It can crash at any point. Last week, it crashed
+        right after logging a commit, and both accounts were locked for an hour. You have the budget for more machines.
+      ask: What do you change, so that a crash doesn't leave the accounts locked?
       controls:
         The fix:
-          Ask the other database more often: peers=on
+          Have each database ask the other: peers=on
           Replicate the coordinator's log, with failover: replicated=on
           Commit after a minute in doubt: on-timeout=commit
           Abort after a minute in doubt: on-timeout=abort
