@@ -11,7 +11,7 @@ takes:
       Forty services have to authenticate each request, and the auth service can't take a call for every one. It can
       take one from each user every few minutes. A locked account has to lose access within ten minutes, and other users
       should stay logged in for weeks.
-    ask: What do clients hold after they log in, and why?
+    ask: What do clients hold after they log in?
     options:
       - text: A ten-minute signed token, and a refresh token that we can revoke.
       - text: A signed token that lasts for weeks, which we delete when we lock the account.

@@ -9,7 +9,7 @@ takes:
     situation: >-
       You propose etcd, which uses Raft, for leader election. A colleague objects: "FLP proves that consensus is
       impossible if even one node can crash." Your network sometimes delays messages for a long time.
-    ask: What does FLP mean for your cluster, and why?
+    ask: What does FLP mean for your cluster?
     options:
       - text: It may stop deciding while delays last, but it never decides wrongly.
       - text: It may decide wrongly while delays last, but it never stops deciding.
@@ -21,11 +21,17 @@ takes:
     lesson: >-
       With unbounded delays, no deterministic protocol is both safe and sure to decide if a node may crash. Raft stays
       safe, and relies on timing only for progress.
+    answer: >-
+      FLP means that my cluster may stop deciding while messages are delayed, but not that it will decide wrongly. It
+      proves that no safe deterministic protocol is guaranteed to finish if delays have no bound and a node may crash.
+      Timeouts don't get around that, because a slow node looks just like a crashed one. Raft's safety comes from
+      majorities and terms, and it only uses timeouts to make progress. So the cost is availability. On a bad network,
+      elections can fail and writes wait, and I'd tune the election timeout with that in mind.
   - id: a-deadline-for-every-decision
     situation: >-
       A team is designing a deterministic consensus protocol for three nodes. Every message arrives, but delays have no
       upper bound. The spec promises that nodes never disagree, and that they always decide, even if one crashes.
-    ask: Which of these promises can they keep, and why?
+    ask: Which of these promises can they keep?
     options:
       - text: Agreement always, and a decision once messages are fast enough.
       - text: Both, if they treat a node as crashed after a long enough timeout.
@@ -38,3 +44,9 @@ takes:
     lesson: >-
       A slow node looks like a crashed one, so a safe deterministic protocol has a run in which it never decides. Real
       ones keep agreement, and use timeouts to make progress.
+    answer: >-
+      They can always keep agreement, but they can only promise a decision once messages are fast enough for a while.
+      That's the FLP result. With unbounded delays, a slow node looks like a crashed one, so any safe deterministic
+      protocol has a run in which it never decides. A longer timeout doesn't fix that, because a message can always take
+      longer. Majorities prevent disagreement, but one attempt after another can be interrupted. So I'd change the spec
+      to what Raft and Paxos promise, and accept that the system stalls while the network is bad.

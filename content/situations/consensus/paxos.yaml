@@ -6,11 +6,17 @@ say: A new proposer may have to finish what an earlier one started.
 
 takes:
   - question: consensus/myth-vote-in-two-phases
+    answer: >-
+      It has to propose X, and give up on Y. A's promise reports that it accepted X, and the proposer can't know whether
+      C has accepted it, too. If so, X is already chosen, and proposing Y could get a second value chosen. Any two
+      majorities overlap, so if a value was chosen, some promise reports it. That's why a proposer adopts the reported
+      value with the highest round, a rule that the summary leaves out. Waiting for C would let one crash block us. The
+      price is that a proposer sometimes finishes someone else's proposal.
   - id: promises-that-report-two-values
     situation: >-
       Paxos runs with five acceptors. A proposer that wants Z gets promises for round 5 from three of them. Two report
       that they accepted X in round 1, and the third reports Y in round 3. The other two acceptors don't answer.
-    ask: What does the proposer do next, and why?
+    ask: What does the proposer do next?
     options:
       - text: It proposes Y, which has the highest round.
       - text: It proposes X, which has the most reports.
@@ -26,3 +32,9 @@ takes:
     lesson: >-
       A majority's promises rule out lower rounds, and report any value that may have been chosen. If one was, it's the
       one with the highest round.
+    answer: >-
+      It proposes Y, because Y was accepted in the highest round that's reported. The two silent acceptors may have
+      accepted Y in round 3 as well, and then Y is already chosen. It doesn't matter that X has more reports. If X had
+      been chosen in round 1, the proposer of round 3 would have heard of it, and proposed X. There's no need to wait
+      for all five, since my majority overlaps with any majority that chose a value. The price is that the proposer
+      gives up its own value, Z.

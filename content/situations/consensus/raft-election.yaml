@@ -12,7 +12,7 @@ takes:
       You're reviewing a homegrown Raft with five servers. A leader commits an entry of its own term once three have it.
       Each server votes once per term, and keeps its term and its log on disk. Servers crash and restart, and the
       network can split.
-    ask: What are the rules for winning an election, and why?
+    ask: What are the rules for winning an election?
     controls:
       A candidate needs:
         A majority of the servers that answer: win-with=reachable
@@ -47,9 +47,11 @@ takes:
       a log that's behind its own, that leader has every committed entry.
     harder:
       situation: >-
-        Votes are on disk now. A teammate wants a simpler log check, with only one comparison. To make up for it, he'd
-        have a candidate win every server's vote.
-      ask: What do you ship?
+        In your five-server Raft cluster, each server votes once per term, and saves that vote to disk. When the leader
+        crashes, some logs may lack a committed entry, and some may end in uncommitted entries from an older leader. A
+        teammate wants voters to check a candidate's log with only one comparison. To make up for that, a candidate
+        would need every server's vote.
+      ask: What do voters compare, and how many votes does a candidate need?
       controls:
         Voters compare:
           Only the last entry's term: log-check=last-term
@@ -80,7 +82,7 @@ takes:
       Your five-server Raft cluster lost a committed write after its leader crashed, and you're rewriting the election.
       Each server votes once per term, and saves that vote to disk. Some logs are behind, and some end in uncommitted
       entries from an old leader. The network can split.
-    ask: Who gets a server's vote, how many votes win, and why?
+    ask: Who gets a server's vote, and how many votes win?
     controls:
       A voter refuses a candidate whose:
         Current term is lower, whatever its log: log-check=none
@@ -118,11 +120,13 @@ takes:
       log that's behind its own, by last term and then by length. With one vote each, only one candidate gets three.
     harder:
       situation: >-
-        The log check is fixed, but slow disks are dragging out elections. A teammate notes that a vote only matters for
-        a second or so, and that servers restart quickly.
-      ask: What does a server save before it answers a candidate?
+        Slow disks are dragging out elections in your five-server Raft cluster. Each server votes once per term, and
+        refuses a candidate whose log is behind its own. It keeps its term and log on disk. A teammate would keep votes
+        in memory, since a vote only matters for a second or so. Servers crash and restart quickly, and the network can
+        split.
+      ask: What does a server save to disk before it answers a candidate, and how many votes win?
       controls:
-        It saves:
+        A server saves:
           Nothing more than its term and log: vote-storage=memory
           Its vote, too: vote-storage=disk
         A candidate needs:

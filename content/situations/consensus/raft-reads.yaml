@@ -11,7 +11,7 @@ takes:
     situation: >-
       A three-node Raft cluster checks API keys, and its leader gets cut off from the other two. The leader's VM can
       also be paused, which stops its clock for any length of time. A read can afford a round trip, and may fail.
-    ask: How does the leader answer reads, and why?
+    ask: How does the leader answer reads?
     controls:
       The leader answers:
         From its memory: read=local
@@ -39,11 +39,18 @@ takes:
     lesson: >-
       With ReadIndex, a majority confirms the leader after the read arrives, so a replaced leader can't answer. That
       takes a round trip, and depends on no clock or timeout.
+    answer: >-
+      The leader answers only after a majority confirms that it still leads, which Raft calls ReadIndex. It notes its
+      commit index, exchanges heartbeats, and answers once it has applied that index. A replaced leader can't get that
+      confirmation, so it can't accept a revoked key, whatever the election timeout is. Reading from memory fails
+      because a cut-off leader doesn't know that it's been replaced. A lease fails because a paused clock makes it look
+      valid long after it has ended. The cost is a round trip, and reads that fail on a cut-off leader.
     harder:
       situation: >-
-        You move to hosts that never pause, and whose clocks run at most 10% slow. Reads can no longer afford a round
-        trip. Followers don't vote until an election timeout after the last heartbeat.
-      ask: How does the leader answer now?
+        A three-node Raft cluster checks API keys, and its leader can get cut off from the other two. Reads can't afford
+        a round trip between nodes. The hosts never pause, and their clocks run at most 10% slow. If you use a lease,
+        each heartbeat renews it. Followers don't vote until an election timeout after the last heartbeat.
+      ask: How does the leader answer reads, and how long is the election timeout?
       controls:
         The leader answers:
           From its memory: read=local
@@ -66,11 +73,17 @@ takes:
           always: answer != 'no answer'
           headline: The leader can't answer without the others.
           reply: >-
-            The last heartbeat was only 40 ms ago, so no other leader can exist yet. ReadIndex still waits for a round
-            trip to a majority.
+            The last heartbeat was only 40 ms ago, so no other leader can exist yet. But your read waits for a round
+            trip to a majority, a check that Raft calls ReadIndex.
       lesson: >-
         Even on the slowest clock, the lease ends after 222 ms, before anyone can be elected. You save the round trip,
         and depend on that bound instead.
+      answer: >-
+        I'd let the leader answer on its own during a 200 ms lease, with a 300 ms election timeout. On a clock that's
+        10% slow, the lease lasts about 222 ms, so it ends before anyone else can be elected. With a 150 ms timeout, a
+        new leader could revoke a key while the old one still accepts it. Reading from memory without a lease has that
+        problem indefinitely, and asking a majority takes too long. The cost is a slower failover, and reads that are
+        only correct while the clocks stay within their bound.
 
   - id: lease-length
     scenario: stale-leader?write-at=0&read=lease-slow-clock
@@ -78,7 +91,7 @@ takes:
     situation: >-
       Your Raft leader serves feature flags under a lease, which each heartbeat renews. Followers don't vote until an
       election timeout after the last heartbeat. The leader's clock can run 10% slow, but it never stops.
-    ask: How long are the lease and the election timeout, and why?
+    ask: How long are the lease and the election timeout?
     controls:
       Lease:
         100 ms: lease-length=100
@@ -115,9 +128,18 @@ takes:
     lesson: >-
       On the slowest clock, a 200 ms lease lasts 222 ms, so it ends before the election at 250. That's safe only while
       the clock stays within its bound.
+    answer: >-
+      I'd use a 200 ms lease and a 250 ms election timeout. The lease has to end before anyone else can be elected, even
+      on the slowest clock. At 10% slow, 200 ms lasts about 222, which is less than 250. Making the two equal is
+      tempting, but then the old leader could serve a stale flag after a new one has taken over. A 100 ms lease would
+      stop reads after a few lost heartbeats, and a 300 ms timeout would delay the failover. The price is that fresh
+      reads depend on that clock bound.
     harder:
-      situation: On your new hosts, the leader's clock can run 25% slow. A failover may take longer now.
-      ask: What do you set now?
+      situation: >-
+        Your Raft leader serves feature flags on its own while it holds a lease, which each heartbeat renews. The leader
+        can get cut off, and followers don't vote until an election timeout after the last heartbeat. The leader's clock
+        can run 25% slow, but it never stops. A slow failover is acceptable.
+      ask: How long are the lease and the election timeout?
       require:
         - need: A cut-off leader never serves a stale flag.
           cases: [clock-rate=0.75&read-at=205, clock-rate=0.75&read-at=255, clock-rate=0.75&read-at=305]
@@ -132,5 +154,11 @@ takes:
           headline: The lease ends after {lease_length} ms, and reads stop.
           reply: It's safe, but your lease ended after {lease_length} ms, so a few lost heartbeats stop all reads.
       lesson: >-
-        The same lease can now last 267 ms, so the election has to wait longer. The less you trust your clocks, the
-        slower your failover.
+        On the slowest clock, a 200 ms lease lasts 267 ms, so the election has to wait longer than that. The less you
+        trust your clocks, the slower your failover.
+      answer: >-
+        I'd use a 200 ms lease and a 300 ms election timeout. A clock that's 25% slow stretches that lease to about 267
+        ms, so it ends before anyone else can be elected. A 250 ms timeout looks like enough margin, but it would let a
+        new leader change a flag while the old one is still answering. A 100 ms lease would be safe, but a few lost
+        heartbeats would stop all reads. The cost is a slower failover, since no one can write for at least 300 ms after
+        we lose the leader.

@@ -11,7 +11,7 @@ takes:
       Any one of three replicas saves a playlist, and then sends it to the other two. That takes 100 ms on average, but
       a message can be lost, or delayed by any amount. The app reads from one replica. A cleanup job deletes the cover
       images that it finds in no playlist.
-    ask: How do the replicas catch up, how does the job read, and why?
+    ask: How do the replicas catch up, and how does the job read?
     controls:
       A change is sent: { Until every replica has it: spreads=on, Once: spreads=off }
       The job reads:
@@ -43,8 +43,8 @@ takes:
       scenario: counter-merge?start=10&a=3&b=2
       slots: { item: play, node: replica }
       situation: >-
-        Replicas also count each playlist's plays, and two of them can count at the same time. They repair each other by
-        sending their whole state, and the same message can arrive twice.
+        Your music app counts each playlist's plays on two replicas, and both can count plays at the same time. The
+        replicas catch up by sending each other their whole state, and the same message can arrive twice.
       ask: How does a replica merge a count that it receives?
       controls:
         The merge:
@@ -77,7 +77,7 @@ takes:
       Mia and Leo share a playlist, which is stored in two regions. Each region saves a change on its own, and then
       sends its whole list to the other one. No message is lost, and no song is ever removed. Now and then, they each
       add a song at the same moment, in different regions.
-    ask: What does a region do with the list that it receives, would a faster link help, and why?
+    ask: What does a region do with the list that it receives, and would a faster link help?
     controls:
       A region keeps:
         The list that arrived last: policy=last-arrival
@@ -103,7 +103,9 @@ takes:
     harder:
       slots: { region-a: West, region-b: East, value-a: Road trip, value-b: Summer }
       situation: >-
-        They also rename the playlist at the same moment. Either name will do, and the app has no way to ask them.
+        Mia and Leo share a playlist, which is stored in two regions. Each region saves a change on its own, and then
+        sends it to the other one. No message is lost. Mia and Leo rename the playlist at the same moment, in different
+        regions. Either name will do, and the app has no way to ask them.
       ask: What does a region do with the name that it receives?
       controls:
         A region keeps:

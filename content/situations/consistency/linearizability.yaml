@@ -12,7 +12,7 @@ takes:
       API keys live on five replicas, with no leader. One admin revokes a key, and the write reaches the replicas one by
       one. Meanwhile, gateways check the key: each asks any R replicas, and goes by the newest answer. With write-back,
       it first stores that answer on the replicas that it asked.
-    ask: How do you make the five replicas behave like one copy, and why?
+    ask: How do you make the five replicas behave like one copy?
     controls:
       Write quorum (W): { 1: w=1&progress=1, 2: w=2&progress=2, 3: w=3&progress=3 }
       Read quorum (R): { 1: r=1, 2: r=2, 3: r=3 }
@@ -36,9 +36,10 @@ takes:
       answers, so no later read can go back.
     harder:
       situation: >-
-        Checks are too slow, so each may now ask just one replica. You can make one replica the leader, with a lease
-        that guarantees that it's the only one.
-      ask: Which replica does a check ask?
+        API keys live on five replicas. When an admin revokes a key, the write reaches the replicas one by one, while
+        gateways keep checking the key. To be fast, each check may ask only one replica. You can make one replica the
+        leader, with a lease that guarantees that it's the only leader.
+      ask: Which replica does a check ask, so that the five behave like one copy?
       controls:
         A check asks:
           Any one, and writes wait for three: r=1&w=3&progress=3
@@ -69,7 +70,7 @@ takes:
       Doors check badges at the leader of a three-node Raft cluster. The leader can be cut off from the other two while
       doors still reach it. After an election timeout, those two elect a new leader, and take writes. The nodes run on
       VMs whose clocks can stall for seconds.
-    ask: How does the leader answer a check, what's your election timeout, and why?
+    ask: How does the leader answer a check, and what's your election timeout?
     controls:
       The leader answers:
         From its own state: read=local
@@ -98,10 +99,11 @@ takes:
     harder:
       scenario: stale-leader?write-at=0&clock-rate=0.8&timeout=300
       situation: >-
-        The round trip is too slow, so you move to machines whose clocks never stall, and run at most 20% slow. Once a
-        majority acknowledges a heartbeat, no one else can be elected for 300 ms. That time and the lease both count
-        from when it was sent.
-      ask: How does the leader answer now?
+        Doors check badges at a three-node Raft cluster's leader, which can get cut off from the other two. A check
+        can't afford a round trip between nodes. Clocks never stall, and run at most 20% slow. Once a majority
+        acknowledges a heartbeat, no one else can be elected for 300 ms. That time and any lease both count from when
+        the heartbeat was sent.
+      ask: How does the leader answer a door's check?
       controls:
         The leader answers:
           From its own state: read=local
@@ -115,16 +117,16 @@ takes:
           always: linearizable_reads
           headline: The badge is revoked, and the old leader still says "valid".
           reply: >-
-            The others saved the revocation at 300 ms, and the old leader still opened the door. {if(read = 'local',
-            'Better clocks are no help if it never checks one.', 'On a clock that runs 20% slow, a 300 ms lease lasts
-            375.')}
+            The others saved the revocation at 300 ms, and the old leader still opened the door. {if(read = 'local', 'It
+            answered from its own state, and nothing told it that it had been replaced.', 'On a clock that runs 20%
+            slow, a 300 ms lease lasts 375.')}
         - need: Checks still work 150 ms after the last heartbeat.
           cases: [read-at=150&clock-rate=1]
           always: answer = 'old value'
           headline: 150 ms after the last heartbeat, the leader doesn't answer.
           reply: >-
             A few heartbeats got lost, and the door stays shut, although no one else can be the leader yet. {if(read =
-            'read-index', 'Every check still needs a majority.', 'Your lease ends sooner than it has to.')}
+            'read-index', 'Every check needs a majority.', 'Your lease ends sooner than it has to.')}
       lesson: >-
         Even on the slowest clock, a 200 ms lease ends after 250, before anyone else can lead. Reads stay linearizable
         without a round trip, but only while that bound on the clocks holds.

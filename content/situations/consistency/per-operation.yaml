@@ -15,7 +15,7 @@ takes:
       You sell concert seats, with one leader, and replicas that are 2 seconds behind. Fans load the seat map 200,000
       times a second, far more than the leader can serve. A purchase checks its seat again on the leader, and returns
       its log position. After buying, each fan reloads "My tickets" once a second for 30 seconds.
-    ask: Where does each page read from, and why?
+    ask: Where does each page read from?
     controls:
       The seat map:
         Any replica: window=0
@@ -51,8 +51,9 @@ takes:
       scenario: last-item?stock=1&buyers=2
       slots: { actor: fan, item: seat, failure: you sell a seat twice }
       situation: >-
-        Now for the purchase itself. Two fans click the same seat at the same moment. The leader is PostgreSQL, and the
-        endpoint has no retry.
+        You sell concert seats, and a PostgreSQL leader stores who owns each one. Two fans click the same free seat at
+        the same moment, and each purchase runs in its own transaction on the leader. Nothing retries a transaction that
+        fails.
       ask: How does a purchase take the seat?
       controls:
         On the leader, it:
@@ -70,7 +71,9 @@ takes:
           always: most_aborted = 0
           headline: The second purchase is aborted.
           reply: The seat has one owner, but Serializable aborted the other purchase, and nothing retries it.
-      lesson: Only this write can break the rule, so this is where you coordinate. One conditional write is enough.
+      lesson: >-
+        Taking a seat is the write that can give it two owners, so that's where you coordinate. One conditional write is
+        enough.
 
   - id: frozen-card
     scenario: read-your-writes?lag=5
@@ -80,7 +83,7 @@ takes:
       In your payments service, a customer can freeze her card. Each payment checks for that, and carries no session or
       log position. The spending chart has more reads than the leader can serve, and may be a minute old. Replicas apply
       writes 5 seconds late.
-    ask: Where do the check and the chart read from, and why?
+    ask: Where do the check and the chart read from?
     controls:
       The freeze check:
         Any replica: strategy=any-replica
@@ -112,8 +115,9 @@ takes:
       slots: { item: account, key: balance, side-a: East, side-b: West }
       names: { "1": $20, "4": $5, old: $50 }
       situation: >-
-        You now run three nodes in East, and two in West, and the link between them fails. Customers in West would
-        rather see an outdated chart than an error.
+        Your payments service keeps each account's balance on five nodes, three in East and two in West. Customers in
+        both regions make payments, and look at charts of their spending. The link between the regions fails, and East
+        keeps taking payments. Customers in West would rather see an outdated chart than an error.
       ask: What does West do until the link is back?
       controls:
         West:

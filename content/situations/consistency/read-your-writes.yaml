@@ -14,7 +14,7 @@ takes:
       A seller lowers the price of her listing, and reloads once a second for 30 seconds. Your two replicas are normally
       2 seconds behind, and were 20 behind in the last incident. Her session can store whatever the write returns. A
       teammate wants sticky sessions, and another wants more replicas.
-    ask: Where do her reads go, and why?
+    ask: Where do her reads go?
     controls:
       Her reads go to:
         Any replica: strategy=any-replica
@@ -52,11 +52,12 @@ takes:
       any number of replicas.
     harder:
       situation: >-
-        She now saves on her phone, and checks on her laptop. The log position is in a cookie on the phone, and there's
-        nowhere else to keep it. Few reads are of a seller's own listings.
+        A seller lowers her listing's price on her phone, and checks it on her laptop. Your replicas are normally 2
+        seconds behind the leader, and 20 during an incident. Each write returns its log position, but you can only keep
+        that in a cookie on the device that made the write. Few of your reads are of a seller's own listings.
       ask: Where do the laptop's reads of her listings go?
       controls:
-        They go to:
+        The laptop's reads go to:
           A replica at the laptop's last position: strategy=any-replica
           The replica that her phone uses: strategy=sticky-replica
           Always the leader: strategy=leader-always
@@ -73,10 +74,10 @@ takes:
           cases: [lag=20]
           always: own_write_seen
           headline: After {window} seconds, her old price is back.
-          reply: The replicas are 20 seconds behind again, and your window ended after {window}.
+          reply: The replicas are 20 seconds behind, and your window ended after {window}.
       lesson: >-
-        A token only covers the devices that have it. Reading a user's own data from the leader covers all of them, and
-        everyone else still reads from the replicas.
+        A log position only helps the devices that have it. Reading a user's own data from the leader covers all of her
+        devices, and everyone else still reads from the replicas.
 
   - id: delivery-address
     scenario: read-your-writes
@@ -86,7 +87,7 @@ takes:
       A customer changes her address, and her app reads it back. Your two replicas are normally 2 seconds behind, and
       nothing bounds that. Your managed database doesn't expose log positions. Addresses are 1% of your reads, and the
       leader has room for them.
-    ask: Where do her reads of her own address go, and why?
+    ask: Where do her reads of her own address go?
     controls:
       Her reads go to:
         Always the same replica: strategy=sticky-replica
@@ -116,9 +117,10 @@ takes:
       has to be fresh, and the other 99% of reads stay on the replicas.
     harder:
       situation: >-
-        Now most pages show something that she may have changed, and the leader is overloaded. After an upgrade, each
-        write returns its log position.
-      ask: Where do her reads go now?
+        A customer changes her address, and her app reads it back once a second for 30 seconds. Your replicas are
+        normally 2 seconds behind, and nothing bounds that. Most pages show something that the user may have changed,
+        and the leader can't serve all those reads. Each write returns its log position, which her session can store.
+      ask: Where do her reads go?
       controls:
         Her reads go to:
           Always the same replica: strategy=sticky-replica

@@ -9,7 +9,7 @@ takes:
     situation: >-
       Checkout needs a price from another service before it can show a total. It also has a receipt emailed, which may
       go out minutes later. Checkout has to keep working while the email service is down.
-    ask: How does checkout talk to each service, and why?
+    ask: How does checkout talk to each service?
     options:
       - text: It calls the price service, and sends receipts through a broker.
       - text: It calls both over gRPC, which is fast enough to wait for.

@@ -10,7 +10,7 @@ takes:
       Your store is a monolith, run by one team of six, with no trouble releasing or scaling it. Checkout reduces the
       stock and saves the order in one transaction. A teammate wants to move stock into a service with its own database,
       and replace that function call with an HTTP call. Nothing else would change.
-    ask: What would happen when saving an order fails, would you split, and why?
+    ask: What would happen when saving an order fails, and would you split?
     options:
       - text: Stock would stay reduced, with no order to match. I'd keep the monolith.
       - text: The stock change would roll back, as it does today. I'd split them.
@@ -28,7 +28,7 @@ takes:
     situation: >-
       Your store is a monolith that ships every two weeks. Orders and stock change in one transaction, and one team owns
       both. The recommendations team wants to release daily. It has its own tables, and pages work without it.
-    ask: What do you split off, if anything, and why?
+    ask: What do you split off, if anything?
     options:
       - text: Only recommendations, together with its tables.
       - text: Orders, stock, and recommendations, each with its tables.

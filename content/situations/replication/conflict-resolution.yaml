@@ -11,7 +11,7 @@ takes:
       A customer's phone and laptop each keep a copy of her cart. Offline, either can add and remove any number of
       items. When they sync, both have to end up with the same cart, without asking her. You can store extra data with
       each item.
-    ask: How does the sync decide what's in the cart, and why?
+    ask: How does the sync decide what's in the cart?
     controls:
       First, it drops:
         The cart with the older timestamp: stamp=wall-clock
@@ -41,9 +41,9 @@ takes:
     harder:
       scenario: counter-merge
       situation: >-
-        Each product also has a like count, and two replicas both take likes while they're apart. Then they send each
-        other their state, and a message can arrive twice.
-      ask: How do they merge the count?
+        Each product in your store has a like count, which is kept on two replicas. Both replicas take likes while they
+        can't reach each other. Afterward, they send each other their state, and the same message can arrive twice.
+      ask: How do the replicas merge their counts?
       controls:
         Each replica:
           Keeps the total that was written last: merge=lww
@@ -70,7 +70,7 @@ takes:
       A chef edits tomorrow's grocery order on a phone and a laptop, often offline, and several times in a row. Only she
       knows which changes belong together, so you can't merge them automatically. She'll resolve a real conflict, but
       she won't put up with false alarms.
-    ask: How do you find a conflict, what do you do with it, and why?
+    ask: How do you find a conflict, and what do you do with it?
     controls:
       Two copies conflict if:
         They have the same version number: stamp=counter
@@ -102,11 +102,12 @@ takes:
       scenario: multi-leader
       slots: { value-a: tea, value-b: jam }
       situation: >-
-        The orders move to servers in two regions, and each confirms a write before the other has heard of it. Two cooks
-        change one order at the same moment, one in each region.
-      ask: What does a region do when the other's write arrives?
+        A restaurant's grocery order is stored in two regions. Each region confirms a write before the other has heard
+        of it, and then sends it over. Two cooks change the order at the same moment, one in each region. One adds tea,
+        and the other adds jam.
+      ask: What does a region do when the other region's write arrives?
       controls:
-        It:
+        The region:
           Applies it, since it arrived last: policy=last-arrival
           Keeps both values for a merge: policy=merge
           Keeps the one with the later timestamp: policy=lww

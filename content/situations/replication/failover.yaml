@@ -10,7 +10,7 @@ takes:
       Your booking database confirms a commit once either of its two replicas has it. The leader has stopped answering
       your monitor, but some app servers may still reach it. Both replicas are reachable. You can't lose a confirmed
       booking, or sell a room twice.
-    ask: How do you fail over, and why?
+    ask: How do you fail over?
     options:
       - text: Fence the old leader, then promote whichever replica is further ahead.
       - text: Promote the replica with the longer log, then tell the old leader to stop.
@@ -27,7 +27,7 @@ takes:
       Your payments database replicates asynchronously to two replicas. If the leader misses its health checks for 30
       seconds, a script promotes the replica with the longer log, and updates DNS. The runbook promises no lost
       payments, and only one leader at a time.
-    ask: What do you have to add to keep those promises, and why?
+    ask: What do you have to add to keep those promises?
     options:
       - text: Commits that wait for a replica, and a way to shut out the old leader.
       - text: Only fencing of the old leader, since we promote the longer log.

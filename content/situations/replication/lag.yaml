@@ -12,7 +12,7 @@ takes:
       A user saves her profile, and reloads once a second for 30 seconds. A backfill with no deadline is running. At
       full speed, it puts the replicas 25 seconds behind, and throttled, up to 8. Your proxy doesn't expose log
       positions.
-    ask: Where do her reads go, how fast does the backfill run, and why?
+    ask: Where do her reads go, and how fast does the backfill run?
     controls:
       Her reads go to:
         Any replica: strategy=any-replica
@@ -40,9 +40,10 @@ takes:
       that slows the replicas brings the old profile back.
     harder:
       situation: >-
-        The lag is normally 1 second, but a slow disk just pushed it to 25, and nothing bounds it. Your proxy exposes
-        log positions now.
-      ask: Where do her reads go now?
+        A user saves her profile on the leader, and reloads once a second for 30 seconds. The replicas are normally 1
+        second behind, but a slow disk has just pushed that to 25, and nothing bounds the lag. Your database proxy
+        exposes log positions.
+      ask: Where do her reads go?
       controls:
         Her reads go to:
           Always the same replica: strategy=sticky-replica
@@ -63,7 +64,7 @@ takes:
           always: leader_reads <= 3
           headline: The leader serves {leader_reads} of her 30 reads.
           reply: >-
-            The replicas had her write after a second, but {leader_reads} of her reads still hit the leader. You pay for
+            The replicas had her write after a second, but {leader_reads} of her reads hit the leader. You pay for
             the worst day every day.
       lesson: A log position works at any lag, and only sends reads to the leader while the replicas are behind.
 
@@ -75,7 +76,7 @@ takes:
       A seller edits a listing through a partner's app, which then polls once a second for 30 seconds. You can't use log
       positions. Replicas apply writes up to 18 seconds late, or 40 if long reports run on them. A teammate suggests
       semi-sync, where a commit waits until one replica has received it.
-    ask: Where do the polls and the reports go, and why?
+    ask: Where do the polls and the reports go?
     controls:
       Polls go to:
         Any replica, with semi-sync: strategy=semi-sync
@@ -103,9 +104,11 @@ takes:
       nothing else slows the replicas.
     harder:
       situation: >-
-        After an upgrade, the lag is usually 2 seconds, but a bulk import just pushed it to 40. You can use log
-        positions now, and the app can carry one.
-      ask: Where do the polls go now?
+        A seller edits a listing through a partner's app, which then polls once a second for 30 seconds. Replicas
+        usually apply writes 2 seconds late, but a bulk import has just pushed that to 40. Each write returns its log
+        position, and the app can carry one. You could also turn on semi-sync, where a commit waits until one replica
+        has received it.
+      ask: Where do the app's polls go?
       controls:
         Polls go to:
           Any replica, with semi-sync: strategy=semi-sync
@@ -127,6 +130,6 @@ takes:
           always: leader_reads <= 4
           headline: The leader serves all {leader_reads} polls.
           reply: >-
-            The replicas had the edit after 2 seconds, but all {leader_reads} polls still hit the leader. You pay for
-            the worst day every day.
+            The replicas had the edit after 2 seconds, but all {leader_reads} polls hit the leader. You pay for the
+            worst day every day.
       lesson: A log position works at any lag, and only sends reads to the leader while the replicas are behind.

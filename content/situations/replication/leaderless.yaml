@@ -11,7 +11,7 @@ takes:
     situation: >-
       You keep user profiles on three replicas, with no leader. A client sends each write and each read to all three,
       and a read returns the newest version among its answers. Every week, you restart the replicas one at a time.
-    ask: How many answers does a client wait for, and why?
+    ask: How many answers does a client wait for?
     controls:
       A write waits for: { The first answer: w=1, Any two: w=2, All three: w=3 }
       A read waits for: { The first answer: r=1, Any two: r=2, All three: r=3 }
@@ -32,11 +32,18 @@ takes:
     lesson: >-
       Any two of three can serve a request, so there's no failover to wait for. Two groups of two always share a
       replica, and the version tells the reader which answer is newest.
+    answer: >-
+      I'd wait for any two answers, on both writes and reads. While one replica restarts, the other two can answer, so
+      there's no outage and no failover. Any two groups of two share a replica, so every read hears from one that has
+      the last saved write, and the version tells me which answer is newest. Waiting for all three would fail during
+      every restart, and waiting for just one could miss a write. The cost is that each request is as slow as the
+      second-fastest replica, and fails if two are down.
     harder:
       situation: >-
-        The same replicas now take meter readings, which have to be accepted by any replica that's still up. Billing
-        reads them once a month, and can wait until all replicas are back. Disks survive a restart.
-      ask: How many answers do you wait for here?
+        You keep meter readings on three replicas, with no leader. A client sends each write and each read to all three,
+        and a read returns the newest version among its answers. A new reading has to be accepted as long as any replica
+        is up. Billing reads once a month, and can wait until all replicas are back. Disks survive a restart.
+      ask: How many answers does a client wait for on a write, and on a read?
       require:
         - need: Writes work with two replicas down.
           cases: [down=2]
@@ -55,6 +62,12 @@ takes:
       lesson: >-
         Each kind of data can choose its own numbers. If one replica is enough for a write, only a read of all three is
         sure to find it.
+      answer: >-
+        A write waits for the first answer, and a read waits for all three. That way, a reading is accepted as long as
+        one replica is up. But then that replica may be the only one that has it, even after the others come back, so
+        billing has to hear from all three to be sure of finding it. The usual two and two would refuse readings
+        whenever two replicas are down. The cost is that billing waits out any outage, and that a reading may sit on a
+        single disk until it's copied.
 
   - id: always-add-to-cart
     scenario: quorum?n=3
@@ -62,7 +75,7 @@ takes:
       Each shopping cart lives on three replicas in a large cluster, with no leader. With a sloppy quorum, other nodes
       stand in for replicas that are down, and hand their writes over later. Reads only ask the three replicas. A
       briefly stale cart is fine, but an error loses a sale.
-    ask: How do you set up writes and reads, and why?
+    ask: How do you set up writes and reads?
     controls:
       Write quorum (W): { 1: w=1, 2: w=2, 3: w=3 }
       Read quorum (R): { 1: r=1, 2: r=2, 3: r=3 }
@@ -94,11 +107,18 @@ takes:
     lesson: >-
       Stand-ins let a write have several copies, even when its own replicas are down. In exchange, a read can miss it
       until they've handed it over.
+    answer: >-
+      I'd use a sloppy quorum, have writes wait for at least two nodes, and have reads wait for one. With two replicas
+      down, stand-ins take their place, so the item is saved on more than one node, and the remaining replica can show
+      the cart. A strict quorum would either refuse that write, or confirm it with a single copy that one crash could
+      lose. The cost is that reads and writes don't have to overlap, so a cart can be stale until the copies arrive.
+      Here, that's better than an error.
     harder:
       situation: >-
-        The same cluster now stores passwords. After a change, the old one must never work again, even if that means
-        refusing a request.
-      ask: What do you set for passwords?
+        Each user's password lives on three replicas in a large cluster, with no leader. With a sloppy quorum, other
+        nodes stand in for replicas that are down, and hand their writes over later. Reads only ask the three replicas.
+        Once a change is saved, the old password must never be accepted, even if that means refusing a request.
+      ask: How do you set up writes and reads for passwords?
       require:
         - need: A read never misses a saved change, whatever was down.
           cases: [down=0, down=1, down=2, down=3]
@@ -116,3 +136,9 @@ takes:
       lesson: >-
         Only the key's own replicas count toward an overlap. A strict quorum of two refuses a change that a sloppy one
         would accept and then miss.
+      answer: >-
+        I'd use a strict quorum, with both writes and reads waiting for two of the three replicas. Any two groups of two
+        share a replica, so every read finds the last saved password, and one replica can be down. A sloppy quorum is
+        tempting because it accepts more writes. But it can confirm a change on stand-ins that reads never ask, and then
+        the old password works. The cost is that with two replicas down, the user can't log in or change her password.
+        For passwords, I prefer that to a wrong answer.

@@ -13,7 +13,7 @@ takes:
       A shared shopping list is stored as one record, with a leader in West and one in East. Ana in West and Ben in
       East sometimes add an item at the same moment. Changes take 80 ms to cross, or 30 ms on a dedicated link that you
       can afford.
-    ask: How do you handle those writes, and why?
+    ask: How do you handle those writes?
     controls:
       When both regions write:
         The latest timestamp wins: policy=lww
@@ -45,9 +45,10 @@ takes:
       slots: { value-a: Ana, value-b: Ben }
       names: { Client A: Ana, Client B: Ben }
       situation: >-
-        A list now has one shopper, so that two people don't both drive to the store. Anyone can take over, but has to
-        be told whom they replaced. That's rare, and may take up to 200 ms.
-      ask: How do you handle that field?
+        A shared shopping list has a leader in West and one in East, and changes take 80 ms to cross. One field names
+        the list's only shopper. Anyone can take over, but has to be told whom they replaced. Ana in West and Ben in
+        East may try at the same moment. Taking over is rare, and may take up to 200 ms.
+      ask: How do you handle writes to the shopper field?
       controls:
         When both regions write:
           The latest timestamp wins: policy=lww&delay=80
@@ -71,7 +72,7 @@ takes:
       Your room booking service runs in West, and you're adding a second region with its own leader. Each slot is one
       record, and people in either region can book it, or knowingly take it over. You can put the new region 20, 40, or
       70 ms away, one way.
-    ask: Where does the region go, how do you handle a slot's writes, and why?
+    ask: Where does the region go, and how do you handle a slot's writes?
     controls:
       A slot's writes:
         Stay local, and the latest wins: policy=lww
@@ -102,11 +103,12 @@ takes:
       scenario: multi-leader?rate=0.1&delay=20
       slots: { value-a: busy, value-b: away }
       situation: >-
-        You add a status for each person, such as "busy" or "away". Her laptop and her phone can set it in different
-        regions. If two changes cross, either one will do.
-      ask: How do you handle the status?
+        Your app has a leader in West and one in East, and changes take 20 ms to cross. Each user has a status, such as
+        "busy" or "away". Her laptop and her phone can set it at the same moment, in different regions. If two changes
+        cross, either one will do.
+      ask: How do you handle writes to a user's status?
       controls:
-        Its writes:
+        A status's writes:
           Go to its home region: policy=home-region
           Stay local, and the latest timestamp wins: policy=lww
           Stay local, and each region applies what arrives: policy=last-arrival

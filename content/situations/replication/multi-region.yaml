@@ -11,7 +11,7 @@ takes:
     situation: >-
       Your ledger runs Raft on five replicas. Most customers are near Virginia (A), and your second region is Oregon
       (B). You could open a third in Ohio (C). A write can afford one round trip between regions.
-    ask: Where do you put the five replicas, and why?
+    ask: Where do you put the five replicas?
     controls:
       In Virginia: { 2: a=2, 3: a=3 }
       The others:
@@ -39,9 +39,10 @@ takes:
       scenario: multi-leader?rate=1&delay=100
       slots: { region-a: Virginia, region-b: Sydney, value-a: paid, value-b: void }
       situation: >-
-        You open Sydney, 200 ms away, and its customers want fast saves on their invoices. Both regions will take
-        writes, and replicate in the background. Now and then, two people in different regions set one invoice's status
-        at the same moment. Users who are far from their company's region can live with slower saves.
+        Your invoicing service runs in Virginia and Sydney, a 200 ms round trip apart. Customers in both places want
+        fast saves, so both regions take writes, and replicate in the background. Sometimes, two people in different
+        regions set one invoice's status at the same moment, to "paid" and "void". Users who are far from their
+        company's region can live with slower saves.
       ask: How do you handle writes to an invoice?
       controls:
         Writes go to:
@@ -59,7 +60,7 @@ takes:
         - need: No one has to resolve a conflict afterward.
           always: conflict_share = 0
           headline: The invoice has two statuses.
-          reply: Nothing is lost, but the invoice is now both paid and void. A status doesn't merge like a cart.
+          reply: Nothing is lost, but the invoice is now both paid and void. Two statuses can't be merged.
       lesson: >-
         Both regions take writes, but each invoice has one leader, which puts its writes in order. Only people who are
         far from that region wait.
@@ -72,7 +73,7 @@ takes:
       Your PostgreSQL primary in Virginia takes 500 orders a second. It has standbys in Ohio, 12 ms away, and in Dublin,
       70 ms away, where you have more spare capacity. A standby that it doesn't wait for can be 2 seconds behind. An
       order may take 40 ms, and a failover promotes a standby as it is.
-    ask: How do you prepare for losing Virginia, and why?
+    ask: How do you prepare for losing Virginia?
     controls:
       An order is confirmed:
         Once Virginia has it: mode=async
@@ -100,10 +101,10 @@ takes:
       scenario: failover-loss?rate=500&lag=2
       names: { Leader: Virginia, R1: Montreal, R2: Ohio }
       situation: >-
-        Orders stalled whenever Ohio's standby restarted, so you can no longer wait for that one alone. You replace
-        Dublin with Montreal, 15 ms away. Either standby can fall 2 seconds behind, and you can reach both during a
-        failover.
-      ask: How do you prepare for losing Virginia now?
+        Your PostgreSQL primary in Virginia takes 500 orders a second. It has standbys in Ohio, 12 ms away, and in
+        Montreal, 15 ms away. Orders must not stall when one standby restarts. A standby that the primary doesn't wait
+        for can be 2 seconds behind. During a failover, you can reach both standbys, and you promote one as it is.
+      ask: How do you prepare for losing Virginia?
       controls:
         An order is confirmed:
           Once Virginia has it: mode=async
@@ -116,7 +117,7 @@ takes:
           always: copies > 1
           headline: '{lost} confirmed orders were only in Virginia.'
           reply: >-
-            Nothing stalls now, but both standbys were 2 seconds behind. Neither has the last {lost} confirmed orders.
+            No order waits for a standby, and both were 2 seconds behind. Neither has the last {lost} confirmed orders.
         - need: The new primary has every confirmed order.
           always: lost = 0
           headline: Ohio takes over without {lost} confirmed orders.

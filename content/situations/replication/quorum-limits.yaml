@@ -12,7 +12,7 @@ takes:
       Each card's status lives on five replicas in a large cluster, and every payment reads it. With a sloppy quorum,
       other nodes stand in for replicas that are down, and hand their writes over later. Reads only ask the five
       replicas. Any number of them can go down, and come back.
-    ask: How do you make sure that a blocked card stays blocked, and why?
+    ask: How do you make sure that a blocked card stays blocked?
     controls:
       Quorums: { "W = 2, R = 2": w=2&r=2, "W = 3, R = 3": w=3&r=3, "W = 4, R = 2": w=4&r=2, "W = 4, R = 4": w=4&r=4 }
       Stand-ins: { Don't count (strict): sloppy=off, Count (sloppy): sloppy=on }
@@ -33,11 +33,19 @@ takes:
     lesson: >-
       W + R > N guarantees an overlap only if both quorums come from the same N replicas. A strict quorum keeps that
       guarantee by refusing a write when too few are up.
+    answer: >-
+      I'd use a strict quorum, with writes and reads each waiting for three of the five replicas. Three plus three is
+      more than five, so every payment hears from a replica that has the block, and both work with two replicas down.
+      Stand-ins can't count, because the overlap only holds if both quorums come from the same five replicas. Otherwise,
+      I could confirm a block on nodes that no payment ever asks. The cost is that with three replicas down, I have to
+      refuse both blocks and payments.
     harder:
       situation: >-
-        Three replicas were down last week, and a customer couldn't block a stolen card. In an outage that large, you'd
-        rather decline payments.
-      ask: What do you set now?
+        Each payment card's status lives on five replicas in a large cluster, and every payment reads it. With a sloppy
+        quorum, other nodes stand in for replicas that are down, and hand their writes over later. Reads only ask the
+        five replicas. Customers have to be able to block a stolen card with three replicas down. In an outage that
+        large, you'd rather decline payments.
+      ask: Which write quorum (W) and read quorum (R) do you choose, and do stand-ins count?
       controls:
         Quorums: { "W = 1, R = 5": w=1&r=5, "W = 2, R = 3": w=2&r=3, "W = 2, R = 4": w=2&r=4, "W = 3, R = 3": w=3&r=3 }
         Stand-ins: { Don't count (strict): sloppy=off, Count (sloppy): sloppy=on }
@@ -54,15 +62,21 @@ takes:
           cases: [down=3]
           always: works = 'both' or works = 'writes only'
           headline: With three replicas down, no card can be blocked.
-          reply: It's last week again. Your write waits for three replicas, and only two are up.
+          reply: A customer can't block her stolen card. Your write waits for three replicas, and only two are up.
         - need: Reads work with one replica down.
           cases: [down=1]
           always: works = 'both' or works = 'reads only'
           headline: With one replica down, every payment is declined.
           reply: Your read waits for all five replicas, so a single restart declines every payment.
       lesson: >-
-        A smaller W and a larger R keep writes available, and keep the overlap. A sloppy quorum buys that availability
-        by giving up the guarantee.
+        A small W keeps writes available, and a large R keeps the overlap. A sloppy quorum buys that availability by
+        giving up the guarantee.
+      answer: >-
+        I'd use a strict quorum, with writes waiting for two replicas and reads for four. A block then succeeds with
+        three replicas down. Two plus four is more than five, so every payment that gets enough answers sees the block.
+        Counting stand-ins would keep blocks available, too, but reads never ask them, so a card that we reported as
+        blocked could keep paying. The cost falls on reads. They survive only one failure, so payments are declined as
+        soon as two replicas are down.
 
   - id: bid-that-timed-out
     scenario: quorum-inversion?n=4&w=3
@@ -72,7 +86,7 @@ takes:
       An auction's top bid lives on four replicas, and a write waits for three. A write can also stall or time out after
       reaching fewer, and nothing rolls it back. Each viewer asks any R replicas, and shows the newest answer. With
       write-back, it first stores that answer on the replicas that it asked.
-    ask: How do viewers read, and why?
+    ask: How do viewers read?
     controls:
       Read quorum (R): { 1: r=1, 2: r=2, 3: r=3 }
       Write-back: { "On": write-back=on, "Off": write-back=off }
@@ -93,10 +107,18 @@ takes:
     lesson: >-
       The overlap only covers confirmed writes. For the others, a reader has to write back what it found, to enough
       replicas that the next reader meets one of them.
+    answer: >-
+      Each viewer asks three replicas, and writes the newest bid back to them before showing it. Any read of three finds
+      a confirmed bid. But the overlap says nothing about a write that stalled on one replica, so without write-back,
+      one viewer could see that bid and the next one miss it. With write-back, any bid that has been shown is on three
+      of the four replicas, and every later read meets it. Two wouldn't be enough, because the next viewer could ask the
+      other two. The cost is a second round trip.
     harder:
       situation: >-
-        The second round trip is too slow, so write-back has to go. It's now enough that each viewer, on their own,
-        never sees the bid go back. Assume that no replica fails.
+        An auction's top bid lives on four replicas, and a write waits for three. A write can stall after reaching
+        fewer, and nothing rolls it back. Each viewer asks some replicas, and shows the newest answer, without writing
+        anything back. Two viewers may disagree, but no viewer should see an older bid after a reload. Assume that no
+        replica fails.
       ask: Which replicas does a viewer ask on each reload?
       controls:
         A viewer asks:
@@ -120,3 +142,9 @@ takes:
       lesson: >-
         The same two replicas meet every confirmed write, and never lose a version. That gives one viewer monotonic
         reads, but two viewers can still disagree.
+      answer: >-
+        Each viewer always asks the same two replicas. A confirmed bid is on three of the four, so any two include one
+        that has it. And a replica never goes back to an older bid, so asking the same two can't show anything older
+        than last time. Asking any three sounds safer, but a stalled write may be on just one replica, which the reload
+        can skip. The cost is a weaker promise, called monotonic reads. Two viewers can see different bids, and the
+        promise ends if a viewer has to switch replicas.

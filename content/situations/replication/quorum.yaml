@@ -12,7 +12,7 @@ takes:
     situation: >-
       You keep privacy settings on five replicas, with no leader. Every page view reads them, and users rarely change
       them. In a big outage, changes can wait, but pages have to load.
-    ask: How many replicas have to answer a write and a read, and why?
+    ask: How many replicas have to answer a write and a read?
     controls:
       Write quorum (W): { 1: w=1, 2: w=2, 3: w=3, 4: w=4, 5: w=5 }
       Read quorum (R): { 1: r=1, 2: r=2, 3: r=3, 4: r=4, 5: r=5 }
@@ -45,8 +45,9 @@ takes:
     harder:
       scenario: quorum?n=6
       situation: >-
-        Last month, two replicas were down together, and no one could change a setting. You add a sixth replica.
-      ask: What do you set now?
+        You keep privacy settings on six replicas, with no leader. Every page view reads them. Users have to be able to
+        change a setting with two replicas down, and pages have to load even with three down.
+      ask: How many of the six replicas have to answer a write and a read?
       controls:
         Write quorum (W): { 1: w=1, 2: w=2, 3: w=3, 4: w=4, 5: w=5, 6: w=6 }
         Read quorum (R): { 1: r=1, 2: r=2, 3: r=3, 4: r=4, 5: r=5, 6: r=6 }
@@ -56,26 +57,27 @@ takes:
           headline: Ana saved "private", and a visitor still sees "public".
           reply: >-
             Ana's change was on {w} of the 6 replicas, and the next read asked {r} that didn't have it yet. {if(w + r =
-            n, 'A sum of six was enough for five replicas, but the new one is another place to miss the write.', 'With W
-            + R below N, a read and a write can use different replicas.')}
+            n, 'W + R equals N, and that still leaves room for a read to miss a write.', 'With W + R below N, a read and
+            a write can use different replicas.')}
         - need: Writes work with any two replicas down.
           cases: [down=2]
           always: works = 'both' or works = 'writes only'
           headline: With two replicas down, no write succeeds.
           reply: >-
-            Two replicas are down again, your write waits for {w} answers, and only four can come. The sixth replica
-            only helps if writes don't wait for it, too.
+            Two replicas are down, your write waits for {w} answers, and only four can come. Writes only survive N − W
+            failures.
         - need: Reads work with any three replicas down.
           cases: [down=3]
           always: works = 'both' or works = 'reads only'
           headline: With three replicas down, no read succeeds.
           reply: >-
             Three replicas are down, your read waits for {r} answers, and only three can come. {if(r = 4, 'A majority of
-            six is four, so it survives no more failures than a majority of five.', 'Each answer that a read waits for
-            is one failure fewer that it survives.')}
+            six is four, which survives only two failures.', 'Each answer that a read waits for is one failure fewer
+            that it survives.')}
       lesson: >-
-        Writes can spare two of six, so W stays at four. The new replica is one more that can lack the write, so R grows
-        to three.
+        Writes that survive two failures can wait for at most four replicas, and reads that survive three can wait for
+        at most three. You need all of those, because W + R has to be more than 6 for every read to meet the last saved
+        write.
 
   - id: package-scans
     scenario: quorum?n=4
@@ -84,7 +86,7 @@ takes:
       Couriers scan packages all day, and you keep each package's status on four replicas, with no leader. Only the
       courier who has a package writes its status, and scans can't wait. Support looks one up now and then, and can sit
       out a big outage.
-    ask: How many replicas have to answer a scan and a lookup, and why?
+    ask: How many replicas have to answer a scan and a lookup?
     controls:
       Write quorum (W): { 1: w=1, 2: w=2, 3: w=3, 4: w=4 }
       Read quorum (R): { 1: r=1, 2: r=2, 3: r=3, 4: r=4 }
@@ -117,9 +119,10 @@ takes:
     harder:
       scenario: quorum
       situation: >-
-        Customers now track their own packages, so lookups can't wait either. You can have a fifth replica if you need
-        it.
-      ask: What do you run?
+        Couriers scan packages all day, and customers look up each package's status. You keep the statuses on four
+        replicas, with no leader, and you can have a fifth if you need it. Only the courier who has a package writes its
+        status. Both scans and lookups have to work with two replicas down.
+      ask: How many replicas do you run, and how many have to answer a scan and a lookup?
       controls:
         Replicas (N): { 4: n=4, 5: n=5 }
         Write quorum (W): { 1: w=1, 2: w=2, 3: w=3, 4: w=4 }

@@ -6,12 +6,18 @@ say: The RPO tells me how fresh the copy has to be, and the RTO tells me how muc
 
 takes:
   - question: replication/a-minute-and-an-hour
+    answer: >-
+      I'd keep a live replica of the database there, with the app servers off, which is called a pilot light. The
+      replica is only seconds behind, so it meets the one-minute limit on lost orders. Starting the app servers takes
+      ten minutes, well within the hour. Frequent backups would lose little data, but the restore takes ten hours.
+      Running app servers all year would buy speed that no one asked for. I pay for a second database, and I depend on
+      getting servers during a disaster, so I'd rehearse that.
   - id: hourly-backups-and-two-goals
     situation: >-
       If your region is lost, the business accepts losing five minutes of orders, and being down for eight hours. You
       copy a backup to a second region once an hour. In a drill, restoring it and starting the app there took three
       hours.
-    ask: Which goal do you miss, what do you change, and why?
+    ask: Which goal do you miss, and what do you change?
     options:
       - text: The RPO, so I ship the database's log there continuously.
       - text: The RTO, so I keep app servers running there all the time.
@@ -25,3 +31,9 @@ takes:
     lesson: >-
       The age of the copy decides how much you lose, and the time to restore decides how long you're down. Here, only
       the copy is too old.
+    answer: >-
+      I miss the recovery point objective, or RPO, which is how much data we may lose. An hourly backup can lose an hour
+      of orders, and only five minutes are allowed. The recovery time objective is fine, since three hours of downtime
+      is less than eight. So I'd ship the database's log to the second region continuously, and replay it on top of the
+      backup. A faster restore or running app servers would shorten the outage, but wouldn't make the copy any newer. It
+      costs some traffic and storage, and I'd alert when the shipping falls behind.

@@ -10,7 +10,7 @@ takes:
     situation: >-
       Your orders database has a leader and two replicas in nearby zones. If the leader dies, you can't lose a confirmed
       order. Orders also have to keep working while either replica reboots.
-    ask: When do you confirm an order, which replica do you promote, and why?
+    ask: When do you confirm an order, and which replica do you promote?
     options:
       - text: When either replica has it. I promote the one with the longer log.
       - text: Once one replica has it. I promote whichever answers first.
