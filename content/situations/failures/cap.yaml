@@ -12,7 +12,7 @@ takes:
     situation: >-
       You sell concert seats from two regions, East and West, and every node has a copy of the seat map. Most customers
       are in East. The link between the regions can fail for hours, and customers then reach only their own region.
-    ask: Who answers while the link is down, where do you put the nodes, and why?
+    ask: Who answers while the link is down, and where do you put the nodes?
     controls:
       While the link is down:
         Both sides sell, and sync later: policy=accept
@@ -47,21 +47,22 @@ takes:
       copy, only one side can go on, and three of five nodes make that East.
     harder:
       situation: >-
-        West's customers complain about the errors. They can wait to buy, but they'd rather see an old seat map than
-        none.
-      ask: What do you choose now?
+        You sell concert seats from two regions, East and West, and every node has a copy of the seat map. Most
+        customers are in East. The link between the regions can fail for hours, and customers then reach only their own
+        region. West's customers can wait to buy, but they'd rather see an old seat map than an error.
+      ask: Who answers while the link is down, and where do you put the nodes?
       require:
         - need: No seat is sold twice, but a seat map may be out of date.
           always: conflicts = 0
           headline: East and West both sell the same seat.
-          reply: West only asked to browse. You let it sell, too, and two customers have the same seat.
+          reply: West only needed to show seats. You let it sell, too, and two customers have the same seat.
         - need: East keeps selling.
           always: writers = 'side A'
           headline: East has no majority, and can't sell.
-          reply: East has {a} of {n} votes, and a sale still needs {majority}.
+          reply: East has {a} of {n} votes, and a sale needs {majority}.
         - need: Both regions can browse.
           always: readers = 'every side'
-          headline: West still answers nothing.
+          headline: West answers nothing.
           reply: West has a seat map that its customers would accept, and it returns errors instead.
       lesson: >-
         You choose for each operation. A wrong sale is expensive, so West refuses it. An old seat map is cheap, so West
@@ -75,7 +76,7 @@ takes:
       Carts are on five nodes, and the network splits them three to two. A customer's phone reaches one side and her
       laptop the other, and she adds items on both. An error loses the sale, but she won't mind if an item shows up late
       on her other device.
-    ask: Who takes her writes, how do you store the cart, and why?
+    ask: Who takes her writes, and how do you store the cart?
     controls:
       Writes are taken by:
         Both sides: policy=accept
@@ -105,9 +106,10 @@ takes:
       slots: { item: gift card, key: balance, side-a: East, side-b: West }
       names: { "1": $20, "3": $5, old: $50 }
       situation: >-
-        Now it's a gift card's balance, on two nodes in East and two in West. West gets cut off from everything else.
-        You can add a witness, a vote with no data, at a third site that East still reaches.
-      ask: What do you choose for the balance?
+        You store gift card balances on four nodes, two in East and two in West, and each node has a vote. West gets cut
+        off from everything else, but customers keep trying to pay in both regions. You can add a witness, a vote with
+        no data, at a third site that East can reach.
+      ask: Who takes payments while West is cut off, and do you add the witness?
       controls:
         Payments are taken by:
           Both sides: policy=accept
@@ -117,11 +119,11 @@ takes:
         - need: The same money is never spent twice.
           always: conflicts = 0
           headline: Both sides spend the same balance.
-          reply: Each side approved a payment from the same balance. Unlike two additions to a cart, those don't merge.
+          reply: Each side approved a payment from the same balance, and no merge can take either payment back.
         - need: East keeps taking payments.
           always: writers = 'side A'
           headline: Each side has two of four votes, and both stop.
           reply: The balance is safe, but neither side has a majority, so you're unavailable everywhere.
       lesson: >-
-        A wrong balance costs more than a refusal, so only a majority goes on. The witness gives East one, and West
-        still has to refuse.
+        A wrong balance costs more than a refusal, so only a majority goes on. The witness gives East three of five
+        votes, and West has to refuse.

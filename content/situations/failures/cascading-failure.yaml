@@ -12,7 +12,7 @@ takes:
       Your app gets 10 product pages and 10 checkouts a second, on one thread pool that you can't split. Each normally
       takes 200 ms. Only product pages call Reviews, which now hangs for a minute. Your library's breaker opens after
       five calls in a row have timed out, and tries one every 10 seconds.
-    ask: How do you keep this from taking down Checkout, and why?
+    ask: How do you keep this from taking down Checkout?
     controls:
       Timeout for Reviews: { 2 s: timeout=2, 5 s: timeout=5, 10 s: timeout=10, 20 s: timeout=20 }
       Threads: { 40: threads=40, 80: threads=80 }
@@ -36,8 +36,12 @@ takes:
       keeps the failure from spreading to you, and the breaker gives Reviews room to recover.
     harder:
       scenario: circuit-breaker?rate=50&outage=60&threshold=5&open=10
-      situation: A sale brings 50 product pages and 50 checkouts a second, and Reviews hangs again.
-      ask: What do you set for the sale?
+      situation: >-
+        During a sale, your app gets 50 product pages and 50 checkouts a second, on one thread pool that you can't
+        split. Each normally takes 200 ms. Only product pages call the Reviews service, which hangs for a minute. Your
+        library's circuit breaker opens after five calls in a row have timed out, and then tries one call every 10
+        seconds.
+      ask: How do you keep Reviews from taking down Checkout?
       controls:
         Timeout for Reviews: { 1 s: timeout=1, 2 s: timeout=2, 5 s: timeout=5 }
         Threads: { 40: threads=40, 80: threads=80, 160: threads=160 }
@@ -66,7 +70,7 @@ takes:
       Five servers share 80 requests a second, and each can handle 20. A bad deploy takes four of them out for ten
       seconds. An overloaded server that queues everything answers nothing in time, and rejecting a call costs it almost
       nothing. Clients make up to three attempts.
-    ask: What do the servers and the clients do about the excess, and why?
+    ask: What do the servers and the clients do about the excess?
     controls:
       An overloaded server: { Rejects the excess: shedding=on, Queues everything: shedding=off }
       Clients retry:
@@ -99,14 +103,14 @@ takes:
       scenario: reconnect-storm?clients=30000&capacity=1000&reconnect=jitter
       slots: { client: client, request: login, service: pool }
       situation: >-
-        A larger pool has gone down completely, and you've blocked its traffic and restarted it. 30,000 clients are
-        waiting to log in. It normally handles 5,000 logins a second, but with cold caches, only 1,000 for the first
-        minute.
+        A pool of login servers has collapsed under overload. You've blocked its traffic and restarted it, and 30,000
+        clients are waiting to log in. The pool normally handles 5,000 logins a second, but with cold caches, it handles
+        only 1,000 a second for the first minute.
       ask: How fast do you let the clients back in?
       controls:
         Let them in: { All at once: wait=1, Over 10 s: wait=10, Over 40 s: wait=40, Over 60 s: wait=60 }
       require:
-        - need: The pool is never overloaded again.
+        - need: The restarted pool is never overloaded.
           always: login_keeps_up
           headline: "{peak} logins a second hit a pool that can handle 1,000."
           reply: >-

@@ -11,7 +11,7 @@ takes:
     situation: >-
       Your etcd cluster has three voters, one in each of zones A, B, and C. A teammate wants to add a fourth, to be
       safe. Zone A has spare machines, so it gets at least two voters, and the rest are spread evenly over B and C.
-    ask: How many voters do you run, how many of them in zone A, and why?
+    ask: How many voters do you run, and how many of them in zone A?
     controls:
       Voters: { 4: n=4&b=1, 5: n=5&b=1, 6: n=6&b=2 }
       In zone A: { 2: a=2, 3: a=3 }
@@ -41,9 +41,10 @@ takes:
     harder:
       scenario: cluster-size
       situation: >-
-        Zone C is closing, so every voter that isn't in A goes to B. Manual recovery is now acceptable if zone A is
-        lost, but zone B has regular outages. A teammate suggests an even split.
-      ask: What do you run now?
+        Your etcd cluster runs in two zones, A and B, and every voter that isn't in A goes to B. Zone B has regular
+        outages. Zone A rarely fails, and manual recovery is acceptable if it does. A teammate suggests splitting the
+        voters evenly between the zones.
+      ask: How many voters do you run, and how many of them in zone A?
       controls:
         Voters: { 4: n=4&b=4, 5: n=5&b=5, 6: n=6&b=6 }
         In zone A: { 2: a=2, 3: a=3 }
@@ -70,7 +71,7 @@ takes:
       Your Raft cluster commits a write once a majority of its voters have it on disk. An auditor requires every
       committed write to be on at least three disks. You have up to four machines, and a teammate says that even sizes
       don't work.
-    ask: How many nodes do you run, do they all vote, and why?
+    ask: How many nodes do you run, and do they all vote?
     controls:
       Nodes: { 2: n=2, 3: n=3, 4: n=4 }
       The last node:
@@ -97,9 +98,9 @@ takes:
     harder:
       scenario: cluster-size?outage=nodes&p=99
       situation: >-
-        The auditor drops the rule. Each machine is up 99% of the time, and they fail independently. You still have up
-        to four.
-      ask: What do you run now?
+        Your Raft cluster commits a write once a majority of its voters have it. You have up to four machines. Each is
+        up 99% of the time, and they fail independently. The last node can either vote, or only keep a copy of the data.
+      ask: How many nodes do you run, and do they all vote?
       controls:
         Nodes: { 2: n=2, 3: n=3, 4: n=4 }
         The last node:

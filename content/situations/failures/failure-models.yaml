@@ -9,7 +9,7 @@ takes:
     situation: >-
       A standby starts writing to a shared disk once the primary has missed its heartbeats for ten seconds. If both ever
       write, the data is corrupted. The design is proven correct, assuming that a silent node has stopped for good.
-    ask: Is it safe in production, and why?
+    ask: Is it safe in production?
     options:
       - text: "No: a silent primary may only be paused, and write again."
       - text: "Yes: the proof covers every way that the primary can fail."
@@ -21,12 +21,18 @@ takes:
     lesson: >-
       A design is only safe against the failures in its model. Real nodes can be slow or come back, and a timeout can't
       tell you which, so the disk has to shut out the old primary.
+    answer: >-
+      No, it isn't safe. The proof assumes that a silent node has stopped for good, but a real primary can pause for
+      more than ten seconds, and then carry on writing. Then both write, and the data is corrupted. A longer timeout
+      only makes that rarer, because I can't tell a pause from a crash. No one is lying, so I don't need a Byzantine
+      protocol. I'd have the disk shut out the old primary before the standby writes. That takes storage that supports
+      fencing, and adds a step to each failover.
   - id: votes-kept-in-memory
     situation: >-
       Three nodes elect a leader by majority, and each keeps its vote only in memory. The protocol is proven correct for
       nodes that crash and never return. In production, a crashed process restarts within a second, under the same ID,
       and its peers may not notice.
-    ask: Does the proof still protect you, and why?
+    ask: Does the proof still protect you?
     options:
       - text: "No: a node can restart, forget its vote, and vote again."
       - text: "Yes: a node that comes back is a milder failure than one that doesn't."
@@ -40,3 +46,9 @@ takes:
     lesson: >-
       The proof assumes crash-stop, and production is crash-recovery. For that model, a node has to store its vote on
       disk before it answers.
+    answer: >-
+      No. The proof is for nodes that crash and stay down, but ours come back without their memory. A node can vote for
+      one candidate, restart, and vote for another in the same election. Each candidate then has two of three votes, so
+      we get two leaders. A restart sounds milder than a permanent crash, but it's a different failure. Five nodes don't
+      help either, because two majorities can still share just one node. I'd store each vote on disk before answering,
+      which costs a disk write per vote.

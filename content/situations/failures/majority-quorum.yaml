@@ -9,7 +9,7 @@ takes:
   - id: upgrade-and-crash
     scenario: cluster-size?outage=nodes
     situation: You run etcd. While one node is down for an upgrade, another can crash.
-    ask: How many nodes do you run, do they all vote, and why?
+    ask: How many nodes do you run, and do they all vote?
     controls:
       Nodes: { 3: n=3, 4: n=4, 5: n=5, 6: n=6, 7: n=7, 8: n=8 }
       The last node:
@@ -36,8 +36,10 @@ takes:
       A majority of five voters is three, so two can be down. Any two groups of three share a voter, so the next leader
       has every committed write.
     harder:
-      situation: Upgrades now take down two nodes at a time, and a third can still crash.
-      ask: What do you run now?
+      situation: >-
+        You run etcd, which commits a write once a majority of its voters have it. Upgrades take down two nodes at a
+        time, and a third can crash during an upgrade.
+      ask: How many nodes do you run, and do they all vote?
       controls:
         Nodes: { 4: n=4, 5: n=5, 6: n=6, 7: n=7, 8: n=8, 9: n=9 }
         The last node:
@@ -60,14 +62,14 @@ takes:
             With {if(last = 'voter', n, n - 1)} voters, each write waits for {majority}.
             {if(tolerance = 3, 'The last vote raised the majority, and you survive no more crashes for it.',
             'You survive more crashes than you were asked to, and every write pays for that.')}
-      lesson: Surviving f failures takes 2f + 1 voters, so three take seven, with a majority of four.
+      lesson: Surviving f failures takes 2f + 1 voters, so three failures take seven voters, with a majority of four.
 
   - id: copy-for-analytics
     scenario: cluster-size?outage=nodes
     situation: >-
       Your Raft cluster has three voters. Analytics wants a fourth copy of the data for its own queries, and it may be a
       little stale.
-    ask: How many nodes do you run, do they all vote, and why?
+    ask: How many nodes do you run, and do they all vote?
     controls:
       Nodes: { 3: n=3, 4: n=4, 5: n=5, 6: n=6, 7: n=7, 8: n=8 }
       The last node:
@@ -99,8 +101,11 @@ takes:
       Only voters count toward a majority. It's still two of three, and the fourth node gets every write without anyone
       waiting for it.
     harder:
-      situation: Now two nodes can be down at the same time, and you need six copies.
-      ask: What do you run now?
+      situation: >-
+        Your Raft cluster commits a write once a majority of its voters have it. You need at least six copies of the
+        data, and each node holds one. One copy is for analytics, and may be a little stale. Any two nodes can be down
+        at the same time.
+      ask: How many nodes do you run, and do they all vote?
       require:
         - need: Writes continue with any two nodes down.
           cases: [down=2]

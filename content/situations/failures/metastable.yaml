@@ -11,7 +11,7 @@ takes:
       A server can handle 100 calls a second. Above that, every call times out, and it can't shed load. Once in a while,
       a slow disk makes all calls fail for ten seconds. New requests keep arriving, and clients retry right away, at
       least once.
-    ask: How much traffic do you give the server, how many attempts do clients get, and why?
+    ask: How much traffic do you give the server, and how many attempts do clients get?
     controls:
       New requests a second: { 30: load=30, 45: load=45, 60: load=60, 80: load=80 }
       Attempts per request: { 2: attempts=2, 3: attempts=3 }
@@ -29,12 +29,18 @@ takes:
     lesson: >-
       While calls fail, the load is new requests × attempts. If that fits, as 45 × 2 does, the outage ends with its
       trigger, and if it doesn't, the retries keep it going.
+    answer: >-
+      I'd give the server 45 new requests a second, and clients two attempts. While calls fail, the load is new requests
+      times attempts, so that's 90 calls a second. It fits, and the outage ends when the disk recovers. Running at 60 or
+      80 looks safe, but retries push the load past 100, and then timeouts cause retries that cause more timeouts. A
+      third attempt does the same. The price is a server that's more than half idle on a normal day.
     harder:
       scenario: retry-storm?load=80&attempts=2
       situation: >-
-        Traffic has grown to 80 new requests a second, and there's no money for another server. Clients still need a
-        retry for the occasional dropped packet.
-      ask: How do clients retry now?
+        A server can handle 100 calls a second. Above that, every call times out, and it can't shed load. It gets 80 new
+        requests a second, and you can't add servers. Once in a while, a slow disk makes all calls fail for ten seconds.
+        Clients need a retry for the occasional dropped packet.
+      ask: How should the clients retry?
       controls:
         Clients retry:
           Once, right away: backoff=off
@@ -50,6 +56,12 @@ takes:
             afford it.')}
       lesson: >-
         A budget caps the load at 88 calls a second, however many fail. That fits, so the loop can't sustain itself.
+      answer: >-
+        I'd allow one retry, within a 10% retry budget. However many calls fail, the server then gets at most 88 a
+        second. That fits, so it recovers as soon as the disk does. Without a budget, 80 requests become 160 calls,
+        which all time out and keep the overload going. Backoff and jitter don't fix that, because new requests keep
+        arriving, and a delayed retry still comes. A rare dropped packet gets its retry, but during an outage, most
+        failed requests don't.
 
   - id: budget-without-headroom
     scenario: retry-storm?attempts=2
@@ -58,7 +70,7 @@ takes:
       A ten-second slowdown ended an hour ago, and your database is still down. It can handle 100 calls a second, and
       above that, every call times out. Users send 85 requests a second, and batch jobs that could run elsewhere send
       10. Each failed call is retried once.
-    ask: What do you change so that it recovers on its own next time, and why?
+    ask: What do you change so that it recovers on its own next time?
     controls:
       Retries:
         Leave them: backoff=off
@@ -85,12 +97,18 @@ takes:
     lesson: >-
       The system recovers only if the load with its retries fits. 85 requests plus 10% do, but 95 plus 10% don't, so it
       takes both a budget and some headroom.
+    answer: >-
+      I'd cap retries at 10% of requests, and move the batch jobs. Then the worst case is 85 requests plus 10%, or about
+      94 calls a second. That fits, so the overload ends with the slowdown. The budget alone isn't enough, since 95 plus
+      10% is over 100. Backoff only delays the retries, and moving half the users leaves them without this database. The
+      price is that the batch jobs need another home, and most failed requests get no retry during an outage.
     harder:
       scenario: retry-storm?load=95&attempts=2
       situation: >-
-        Users alone now send 95 requests a second, and they still need their one retry. You can put a proxy in front of
-        the database, which queues or rejects the calls beyond its capacity at almost no cost.
-      ask: What do you rely on now?
+        Your database can handle 100 calls a second, and above that, every call times out. Users send 95 requests a
+        second, and each failed call gets one retry. Sometimes, a slowdown makes all calls fail for ten seconds. You can
+        put a proxy in front of the database. The proxy queues or rejects the excess calls, at almost no cost.
+      ask: What do you rely on to get the database back after a slowdown?
       controls:
         You rely on:
           Backoff and jitter: backoff=on
@@ -108,3 +126,8 @@ takes:
       lesson: >-
         The loop needs an overload to make every call fail. With load shedding, the database keeps finishing what it
         can, so the retries die down.
+      answer: >-
+        I'd have the proxy reject the excess. The database then gets only what it can handle, and finishes 100 calls a
+        second. That's more than the 95 new requests, so the retries die down. A 10% budget isn't enough here, because
+        95 plus 10% is still over capacity. Backoff only delays the retries, and a queue makes every call wait until it
+        times out. The price is another component to run, and some users get errors while the database recovers.

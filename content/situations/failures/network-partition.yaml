@@ -14,7 +14,7 @@ takes:
       Your inventory database has five nodes. A bad firewall rule can split them anywhere, for any length of time, and
       clients still reach both sides. A teammate wants to add a witness, a sixth vote with no data, to break ties. It
       could end up on either side.
-    ask: Who takes writes during a split, do you add the witness, and why?
+    ask: Who takes writes during a split, and do you add the witness?
     controls:
       Writes are taken by:
         Any side, after a long timeout: policy=accept
@@ -45,9 +45,10 @@ takes:
     harder:
       scenario: partition?n=6&a=3&b=3&keys=1&duration=60
       situation: >-
-        You've grown to six nodes, three in each of two data centers, and the link between them fails. A witness at a
-        third site would still reach the first data center.
-      ask: What do you choose now?
+        Your inventory database has six voting nodes, three in each of two data centers. The link between the data
+        centers can fail for any length of time, while clients keep reaching both sides. You can add a witness, a vote
+        with no data, at a third site. During such a failure, it would reach only the first data center.
+      ask: Who takes writes while the link is down, and do you add the witness?
       controls:
         Writes are taken by:
           Only a side with a majority: policy=majority
@@ -73,7 +74,7 @@ takes:
     situation: >-
       Your order database runs in three data centers, and the main one has most of your customers. A backbone failure
       cuts all three off from each other. Every node stays up, and its local clients still reach it.
-    ask: Who takes writes, where do you put the nodes, and why?
+    ask: Who takes writes, and where do you put the nodes?
     controls:
       Writes are taken by:
         Any group, after a long timeout: policy=accept
@@ -102,8 +103,9 @@ takes:
     harder:
       scenario: partition?n=5&a=3&b=1&keys=1&duration=60
       situation: >-
-        The backbone fails again. Customers at the two small data centers complain about errors. They can wait to change
-        an order, but they want to see it, even if it's out of date.
+        Your order database has five nodes: three in the main data center, and one in each of two small ones. A backbone
+        failure cuts all three data centers off from each other, but customers can reach their local nodes. Customers at
+        the small data centers can wait to change an order, but they want to see it, even if it's out of date.
       ask: What does a node without a majority do?
       controls:
         It:
@@ -114,7 +116,7 @@ takes:
         - need: No order is changed in two places, but a read may be out of date.
           always: conflicts = 0
           headline: All three groups change the same order.
-          reply: They only asked to read. Now three groups have confirmed different changes, and you have to merge them.
+          reply: The small data centers only needed reads. You have three groups' conflicting changes to merge.
         - need: Everyone can see an order.
           always: stale_reads >= 1
           headline: The small data centers answer nothing.

@@ -6,12 +6,18 @@ say: Even on a healthy network, each write that waits for another region costs a
 
 takes:
   - question: failures/never-wait-for-the-other-region
+    answer: >-
+      Orders get faster, because they no longer wait for the other region. But that wait is what keeps both regions from
+      selling the last item. Without it, we can oversell on any day, whenever two orders arrive before the regions have
+      heard from each other. The teammate is mixing up two decisions. Accepting that risk during a rare link failure
+      doesn't mean that we can afford it all year. On a normal day, we trade consistency for latency, so I'd compare the
+      faster checkout with the cost of more canceled orders.
   - id: a-link-that-never-fails
     situation: >-
       Your database runs in two regions, with an 80 ms round trip between them. The link hasn't failed in years.
       "Without partitions, there's no trade-off," says a teammate, who wants 5 ms writes that are in both regions when
       they're confirmed.
-    ask: What can you offer on a normal day and during a failure, and why?
+    ask: What can you offer on a normal day and during a failure?
     options:
       - text: Fast writes or both regions on a normal day, and a separate choice for failures.
       - text: Fast writes and both regions on a normal day, and only one during a failure.
@@ -25,3 +31,8 @@ takes:
     lesson: >-
       Even on a healthy network, you either wait a round trip or confirm writes that the other region hasn't seen. What
       you give up during a partition is a second decision.
+    answer: >-
+      On a normal day, I can offer either fast writes or writes that are in both regions. Even a healthy link needs 80
+      ms for the round trip, so a write that's confirmed after 5 ms is only in one region. A second link makes
+      partitions rarer, but doesn't shorten the trip. So we either pay 80 ms per write, or risk losing the latest writes
+      with a region. What we do when the link fails is a separate choice: we can refuse writes, or carry on alone.

@@ -10,7 +10,7 @@ takes:
       Checkout calls a recommendation service, and carries on without it after an error or a ten-second timeout. Each
       call holds one of checkout's threads. In a drill, you killed the service's process, so connections were refused
       immediately, and checkout was fine. Today, the network silently drops its packets instead.
-    ask: What does checkout see today, what happens to it, and why?
+    ask: What does checkout see today, and what happens to it?
     options:
       - text: Only silence, so each call holds a thread for ten seconds.
       - text: Refused connections, so it carries on as it did in the drill.
@@ -23,11 +23,17 @@ takes:
     lesson: >-
       A remote call can end in silence, and the caller can't tell why. That's worse than a quick error, because each
       call holds its resources until it times out.
+    answer: >-
+      Checkout sees only silence, so each call holds a thread for the full ten seconds. In the drill, the other machine
+      refused the connection right away, which freed the thread. With dropped packets, nothing comes back, and checkout
+      can't tell that from a slow service. The fallback doesn't save us, because it only starts after the timeout, and
+      by then we may be out of threads. I'd shorten the timeout, and limit how many threads these calls can hold. The
+      price is that some pages go without recommendations when the service is merely slow.
   - id: payment-call-goes-silent
     situation: >-
       Checkout calls a payment service, and holds one of its 200 threads for each call. Today, 50 calls a second get
       neither a response nor an error, and each times out after 30 seconds.
-    ask: What do you know about those payments, what happens to checkout, and why?
+    ask: What do you know about those payments, and what happens to checkout?
     options:
       - text: Their outcome is unknown, and checkout runs out of threads.
       - text: They weren't charged, and checkout runs out of threads.
@@ -42,3 +48,9 @@ takes:
     lesson: >-
       A slow server, a dead one, and a lost message all look the same to the caller. Meanwhile, each waiting call holds
       a thread.
+    answer: >-
+      I don't know whether those cards were charged. The request may have been lost, or only the response, and a timeout
+      just means that I stopped waiting. If I treat them as failed, customers may pay twice. Meanwhile, each call holds
+      a thread for 30 seconds, so at 50 a second, all 200 are gone in four seconds. I'd shorten the timeout, limit the
+      calls in flight, and retry with the same idempotency key. The price is that some customers see their payment as
+      pending until I know the outcome.

@@ -11,7 +11,7 @@ takes:
       Your database has two voters in site A, and two in site B. Site A takes writes only with a majority of all votes.
       From B, a dead A and a broken link look the same. You can add one voter, and a third site would have its own links
       to both.
-    ask: How does failover work, and why?
+    ask: How does failover work?
     controls:
       If A is silent, B:
         Takes over: b-rule=takes-over
@@ -48,8 +48,11 @@ takes:
       Silence never promotes anyone: it takes three of five votes. The third site gives its vote to one side only, so
       either site can fail, and a broken link still leaves one leader.
     harder:
-      situation: The third site is vetoed. A manual failover is now acceptable if site A is lost.
-      ask: How does failover work now?
+      situation: >-
+        Your database has two voters in site A, and two in site B. Site A takes writes only with a majority of all
+        votes. From B, a dead A and a broken link look the same. You can add one voter, but you have no third site. A
+        manual failover is acceptable if site A is lost.
+      ask: What does site B do when A is silent, and where do you add a voter, if anywhere?
       controls:
         If A is silent, B:
           Takes over: b-rule=takes-over
@@ -70,7 +73,7 @@ takes:
           always: leaders >= 1
           headline: Without site B, there's no majority.
           reply: >-
-            Site B is gone, and A's {a} votes aren't a majority{if(b_rule = 'two-votes', ' now that votes in B count
+            Site B is gone, and A's {a} votes aren't a majority{if(b_rule = 'two-votes', ' when votes in B count
             double', '')}. It can't tell this from a broken link, so it has to stop.
       lesson: >-
         With two sites, only one can safely continue on its own. If A is lost, a person has to fence it before
@@ -83,7 +86,7 @@ takes:
       Your leader serves permission checks, and gets cut off. The others elect a new one an election timeout after its
       last heartbeat, and never sooner. Each heartbeat can renew a lease. The old leader's clock can run 20% slow, but
       it never stops.
-    ask: How do you keep the old leader from giving stale answers, and why?
+    ask: How do you keep the old leader from giving stale answers?
     controls:
       The leader answers:
         Until it hears of a new leader: read=local
@@ -115,9 +118,10 @@ takes:
       250 ms, before the election at 300.
     harder:
       situation: >-
-        Now the leader's VM can be paused, which stops its clock for any length of time. Reads may wait for a round
-        trip, and may fail during an outage.
-      ask: What do you choose now?
+        Your cluster's leader serves permission checks, and gets cut off. The other nodes elect a new leader one
+        election timeout after its last heartbeat. Each heartbeat can renew a lease. The old leader's VM can be paused,
+        which stops its clock for any length of time. Reads may wait for a round trip, and may fail during an outage.
+      ask: When may the leader answer a read, and what election timeout do you set?
       require:
         - need: No answer is stale.
           cases: [clock-rate=0&read-at=2000]
@@ -134,4 +138,4 @@ takes:
             out.
       lesson: >-
         If you can't trust the old leader's clock, it has to ask a majority before each answer. Then the election
-        timeout no longer affects safety.
+        timeout doesn't affect safety.

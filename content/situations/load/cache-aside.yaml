@@ -10,7 +10,7 @@ takes:
       Your store reads prices from Redis, and on a miss, loads them from the database and caches them. Prices are read
       constantly, and two people can change one at the same time. A change should normally show right away, and an old
       price must never stay for good.
-    ask: What do you do when a price changes, and why?
+    ask: What do you do when a price changes?
     options:
       - text: Commit, then delete the key. Every entry has a TTL.
       - text: Delete the key, then commit. Every entry has a TTL.

@@ -11,7 +11,7 @@ takes:
       Your news site's 40 CDN edges fetch their misses from one shield cache, which fetches from the origin. A busy
       article needs a correction under the same URL, and can't wait for its max-age. You can fix the origin, purge the
       shield, and purge the edges. Each step finishes before the next begins, including any fetches in flight.
-    ask: Which steps do you take, in what order, and why?
+    ask: Which steps do you take, and in what order?
     options:
       - text: Fix the origin, purge the shield, and then purge the edges.
       - text: Fix the origin, purge the edges, and then purge the shield.

@@ -10,7 +10,7 @@ takes:
       Your users follow about 200 accounts each, and open their feeds far more often than they post. Most accounts have
       a few hundred followers, but a few have 50 million. The feed store takes 250,000 inserts a second. A feed may take
       only a few lookups, and a post has to show up within seconds.
-    ask: How do posts get into feeds, and why?
+    ask: How do posts get into feeds?
     options:
       - text: Push ordinary accounts' posts, and pull the largest accounts' posts.
       - text: Push every account's posts into the feeds of all its followers.
@@ -27,7 +27,7 @@ takes:
       Your feed looks up the latest posts of all 300 accounts that a user follows, each time she opens it, and that's
       too slow. Reads far outnumber posts. A teammate wants to copy every post into its followers' stored feeds instead.
       A few accounts have 30 million followers.
-    ask: What does that change gain and cost, and why?
+    ask: What does that change gain and cost?
     options:
       - text: Feeds take one read, but the largest accounts cause huge bursts of writes.
       - text: Feeds take one read, and posting still takes a single write.

@@ -9,7 +9,7 @@ takes:
     situation: >-
       A chat gateway holds WebSockets for 50,000 phones, and crashes. Friends keep sending messages to those users, and
       none may be lost. The other gateways have room, but the login service handles only 5,000 reconnects a second.
-    ask: How do the phones get back, and get their messages, and why?
+    ask: How do the phones get back, and get their messages?
     options:
       - text: They back off with jitter, and fetch what they missed from storage.
       - text: They all reconnect after a second, and fetch the backlog from storage.
@@ -26,7 +26,7 @@ takes:
       Twenty chat gateways hold a million WebSockets, and you have to restart them all for a release. Users keep sending
       messages, and none may be lost. The login service handles 5,000 reconnects a second, and the gateways have spare
       room.
-    ask: How do you roll it out without losing messages, and why?
+    ask: How do you roll it out without losing messages?
     options:
       - text: Close connections gradually. Phones reconnect, and ask for what they missed.
       - text: Restart all gateways together. Phones reconnect, and fetch their backlog.

@@ -10,7 +10,7 @@ takes:
       A load balancer spreads 1,000 requests a second over five servers, by round-robin, without retries. It checks each
       server every 10 seconds, and removes one only after three failed checks in a row. One server crashes right after
       passing a check.
-    ask: About how many requests fail, what would it cost to cut that, and why?
+    ask: About how many requests fail, and what would it cost to cut that?
     options:
       - text: 6,000. A lower threshold risks removing healthy servers.
       - text: 2,000. Removing servers sooner only costs a few more checks.
@@ -27,7 +27,7 @@ takes:
       Your load balancer removes a server after a set number of failed health checks in a row, and each check gets half
       a second to answer. Healthy servers sometimes stall for up to two seconds, and must stay in rotation. A dead
       server may get requests for ten seconds at most.
-    ask: How do you set the interval and the threshold, and why?
+    ask: How do you set the interval and the threshold?
     options:
       - text: Check every 2 seconds, and remove after 3 failures.
       - text: Check every second, and remove after 1 failure.

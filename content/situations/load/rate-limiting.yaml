@@ -9,7 +9,7 @@ takes:
     situation: >-
       Each API key may send a burst of 20 requests, and 10 a second after that, but no more. A key's requests can go to
       any of your ten gateways, sometimes all to the same one.
-    ask: How do you enforce that limit, and why?
+    ask: How do you enforce that limit?
     options:
       - text: A token bucket per key in a shared store, updated in one atomic step.
       - text: A token bucket per key in each gateway, with the full limit in each.
@@ -25,7 +25,7 @@ takes:
     situation: >-
       Your servers share one atomic counter for each client, which allows 100 requests and resets every minute. A client
       got 200 requests through in two seconds. You want to keep the average of 100 a minute, with bursts of only 20.
-    ask: What happened, what do you change, and why?
+    ask: What happened, and what do you change?
     options:
       - text: The burst spanned a reset. I'd use a shared token bucket of 20.
       - text: The burst spanned a reset. I'd give each server a token bucket of 20.

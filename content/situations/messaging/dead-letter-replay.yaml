@@ -10,7 +10,7 @@ takes:
       A consumer applies price updates in order, and each has the full price and a version. A bug makes one update fail
       every time, and thousands wait behind it. The fix will take a day. Other updates can't wait that long, and every
       product has to end up with its latest price.
-    ask: What do you do with that update, now and after the fix, and why?
+    ask: What do you do with that update, now and after the fix?
     options:
       - text: Dead-letter it and alert. Replay it later, unless a newer version was applied.
       - text: Dead-letter it and alert. Replay it later, and apply it like any new update.
@@ -27,7 +27,7 @@ takes:
       Over the weekend, a bug sent 2,000 address updates to the dead-letter queue, and no one noticed. Each has the full
       address and a version. Some of those customers have changed their address again since, successfully. The bug is
       still there.
-    ask: How do you recover, what do you add for next time, and why?
+    ask: How do you recover, and what do you add for next time?
     options:
       - text: Fix the bug, replay with a version check, and alert on that queue.
       - text: Fix the bug, replay in the original order, and alert on that queue.

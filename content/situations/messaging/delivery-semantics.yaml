@@ -12,7 +12,7 @@ takes:
       A worker takes a message from a queue and emails an invoice, which takes up to 60 seconds. It acknowledges the
       message by marking it as processed. If that hasn't happened by the timeout, another worker gets the message.
       Workers can crash.
-    ask: When do you acknowledge, what's your timeout, and why?
+    ask: When do you acknowledge, and what's your timeout?
     controls:
       The worker acknowledges:
         Before it sends the email: consumer=mark-then-effect
@@ -42,9 +42,10 @@ takes:
       scenario: duplicate-delivery?deliveries=concurrent
       slots: { done: charged, effect: charge }
       situation: >-
-        Each message now adds a charge to the customer's balance, in the database that also holds the marks. A worker
-        can stall for longer than any timeout.
-      ask: What does the worker do now?
+        A worker takes a message from a queue, and adds a charge to a customer's balance. It also marks the message as
+        processed, in the same database, and workers skip marked messages. If a worker takes too long, a second one gets
+        the same message. Workers can crash at any step, or stall for longer than any timeout.
+      ask: How does a worker handle each message?
       controls:
         The worker:
           Marks it, then charges: consumer=mark-then-effect
@@ -73,7 +74,7 @@ takes:
     situation: >-
       Your upload service saves each upload, and publishes an event that billing turns into a charge. The broker is
       durable, and promises at-least-once delivery. Whatever publishes the event can crash at any step.
-    ask: What do the two ends have to do, and why?
+    ask: What do the two ends have to do?
     controls:
       The upload service:
         Saves the event with the upload, and resends until confirmed: order=outbox
@@ -103,9 +104,10 @@ takes:
       scenario: dual-write?dedup=off
       slots: { producer: upload service, item: upload, consumer: push service, effect: notification }
       situation: >-
-        An upload also triggers a push notification, through a service that can't recognize duplicates. A missed
-        notification is fine. This event goes through a different broker, which never redelivers.
-      ask: How do you send that event?
+        Your upload service saves each upload, and publishes an event that triggers a push notification. The push
+        service can't recognize duplicates, and the broker never redelivers an event. Whatever publishes the event can
+        crash at any step. A missed notification is fine.
+      ask: How does the upload service send the event?
       controls:
         The upload service:
           Sends it once, before saving the upload: order=broker-then-db

@@ -13,7 +13,7 @@ takes:
       Your app pays for coffee from a wallet, and retries after a timeout, even if the first attempt is still running. A
       request's body has only the wallet, the shop, and the amount, and people often buy the same thing twice. The
       server keeps unique keys and their results in the wallet's database.
-    ask: Where does the idempotency key come from, how does the server use it, and why?
+    ask: Where does the idempotency key come from, and how does the server use it?
     controls:
       The key is:
         A new UUID for each attempt: id=delivery
@@ -44,10 +44,11 @@ takes:
     harder:
       scenario: duplicate-delivery?consumer=insert-first
       situation: >-
-        A partner's card terminals can't send a key, so your server has to derive one. Each request has a terminal ID,
-        an amount, the time of this attempt, and a receipt number. Each terminal counts its own receipts from 1, never
-        resets, and keeps the number for a retry.
-      ask: What's the key?
+        Card terminals send payments to your server, and retry after a timeout. They can't send an idempotency key, so
+        your server derives one, and charges once per key. Each request has a terminal ID, an amount, the time of this
+        attempt, and a receipt number. Each terminal counts its own receipts from 1, never resets, and keeps the number
+        for a retry.
+      ask: What does your server use as the idempotency key?
       controls:
         The key is:
           A hash of the whole request: id=delivery
@@ -77,7 +78,7 @@ takes:
       After each ride, a job charges the rider through a payment provider, which remembers idempotency keys for 24
       hours. The job also records each key in your database, and skips those that it finds there. If it crashes, it runs
       again within a minute. Commuters often pay the same fare twice a day.
-    ask: What's the key, when do you record it as done, and why?
+    ask: What's the key, and when do you record it as done?
     controls:
       The key is:
         The rider's ID and the fare: id=content
@@ -108,10 +109,11 @@ takes:
     harder:
       scenario: duplicate-delivery?downstream-key=off
       situation: >-
-        Crashed jobs now wait for a weekly rerun, and the provider still keeps keys for only 24 hours. The job can't
-        look up earlier charges. Finance finds missed charges in the monthly statement, but a double charge is never
-        acceptable.
-      ask: What does the job do now?
+        A job charges for each ride through a payment provider, which remembers idempotency keys for 24 hours. The job
+        records each key in your database, and skips keys that it finds there. If it crashes, it's rerun a week later,
+        and can't look up earlier charges. Finance finds missed charges in the monthly statement, but a double charge is
+        never acceptable.
+      ask: Which key does the job use, and does it record the key before or after it calls the provider?
       controls:
         The job:
           Calls with the ride's ID, then records it: consumer=external-effect&id=message

@@ -11,7 +11,7 @@ takes:
       A queue delivers refunds at least once, and a slow worker's message can go to a second worker. A refund is store
       credit, in the database that also holds your table of processed IDs, which are unique. Workers can crash at any
       step.
-    ask: What does each worker do, and why?
+    ask: What does each worker do?
     controls:
       Each worker:
         Checks for the ID, refunds, then saves it: consumer=check-effect-mark
@@ -42,9 +42,11 @@ takes:
     harder:
       scenario: duplicate-delivery?id=message
       situation: >-
-        Refunds now go to the customer's card, through a payment provider that supports idempotency keys. A worker still
-        starts by inserting the refund ID, and skips the message if that ID is already there.
-      ask: What does it do next?
+        A queue delivers refunds at least once, sometimes to two workers at the same time. A worker starts by inserting
+        the refund's ID into your table of unique IDs, and skips the message if that ID is already there. Then it
+        refunds the customer's card through a payment provider, which supports idempotency keys. Workers can crash at
+        any step.
+      ask: When does the worker commit the ID, and what does it send the provider?
       controls:
         It commits the ID:
           After the provider confirms: consumer=external-effect
@@ -78,7 +80,7 @@ takes:
       Workers send marketing texts through a gateway that has no idempotency keys. The queue delivers at least once,
       sometimes to two workers at the same time, and workers can crash. You have a table of unique IDs. A missed text is
       fine.
-    ask: What does each worker do, and why?
+    ask: What does each worker do?
     controls:
       Each worker:
         Checks for the ID, sends, then saves it: consumer=check-effect-mark
@@ -111,9 +113,10 @@ takes:
       scenario: duplicate-delivery?id=message
       slots: { done: alerted, effect: alert, store: gateway }
       situation: >-
-        The same gateway now sends fraud alerts, each with the producer's ID. An alert must never be lost, and a
-        duplicate is acceptable only after a crash.
-      ask: What does each worker do now?
+        Workers send fraud alerts through a text gateway that has no idempotency keys. The queue delivers at least once,
+        sometimes to two workers at the same time, and workers can crash. Each alert has an ID from its producer, and
+        you have a table of unique IDs. An alert must never be lost, and a duplicate is acceptable only after a crash.
+      ask: What does each worker do with an alert?
       controls:
         Each worker:
           Checks for the ID, sends, then saves it: consumer=check-effect-mark

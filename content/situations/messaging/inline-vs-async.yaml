@@ -10,7 +10,7 @@ takes:
     situation: >-
       Checkout reserves the item, charges the card, and emails a receipt. Then the page says, "Paid. It's yours!" The
       email provider is slow and sometimes down, and every paid order needs its receipt eventually.
-    ask: What do you do before the response, what after it, and why?
+    ask: What do you do before the response, and what after it?
     options:
       - text: Reserve and charge first. Store a receipt job with the order.
       - text: Charge first. Store jobs for the reservation and the receipt.

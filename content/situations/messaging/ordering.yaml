@@ -10,7 +10,7 @@ takes:
       Edits to thousands of documents go into one queue, which hands out the oldest one first. Three workers each take
       an edit, save it, and take the next, and one worker alone couldn't keep up. No worker crashes or times out, but a
       document's edits are sometimes saved in the wrong order.
-    ask: How does that happen, what do you change, and why?
+    ask: How does that happen, and what do you change?
     options:
       - text: Workers overtake each other. I'd assign each document to a single worker.
       - text: Workers overtake each other. I'd have them lock the document to save an edit.
@@ -26,7 +26,7 @@ takes:
     situation: >-
       One producer sends status updates for millions of packages through a partitioned log. Each package's updates have
       to be applied in order, and none may be skipped. One worker can't keep up with all of them.
-    ask: How do you partition and process them, and why?
+    ask: How do you partition and process them?
     options:
       - text: Key by package, and finish each of its updates before starting the next.
       - text: Key by package, and hand each update to any free thread in a pool.

@@ -10,7 +10,7 @@ takes:
     situation: >-
       Billing, search, and analytics each need every order event, in order for each customer. Search sometimes has to
       reprocess the last week, without affecting the others.
-    ask: Do you use a queue or a log, how do the teams read it, and why?
+    ask: Do you use a queue or a log, and how do the teams read it?
     options:
       - text: A log keyed by customer, with a consumer group for each team.
       - text: A log keyed by customer, with one consumer group for all teams.

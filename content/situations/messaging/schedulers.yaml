@@ -10,7 +10,7 @@ takes:
     situation: >-
       Several pollers fire reminders from a database table, by putting them on a queue. Any poller can crash at any
       moment. A reminder may be late, but it must not be lost, or take effect twice.
-    ask: How does a poller fire a reminder, and why?
+    ask: How does a poller fire a reminder?
     options:
       - text: Lease it, enqueue it, and mark it as fired. The receiver deduplicates.
       - text: Lease it, mark it as fired, and enqueue it. The receiver deduplicates.

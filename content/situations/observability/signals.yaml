@@ -9,7 +9,7 @@ takes:
     situation: >-
       A booking passes through ten services, each with metrics, traces, and logs. Sometimes, 5% of bookings fail, for a
       different reason each time. CPU spikes are common, and usually harmless.
-    ask: What do you alert on, how do you get from there to the cause, and why?
+    ask: What do you alert on, and how do you get from there to the cause?
     options:
       - text: Alert on the booking error rate, and follow a failed trace to its logs.
       - text: Alert on high CPU, open a trace from that host, and read that service's logs.
@@ -25,7 +25,7 @@ takes:
     situation: >-
       One checkout in 50 takes over five seconds, and you only found out from complaints. A checkout passes through
       eight services. Each has a dashboard of its average latency, and logs with no shared ID.
-    ask: What do you add to notice this and find its cause, and why?
+    ask: What do you add to notice this and find its cause?
     options:
       - text: A p99 alert, and distributed traces whose ID is in each log line.
       - text: An alert on checkout's average, and traces that link to every service's logs.

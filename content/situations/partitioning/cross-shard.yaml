@@ -11,7 +11,7 @@ takes:
       Parcels are spread over 40 shards by sender, which your other queries need. A lookup by tracking number asks every
       shard, and waits for all of them. These lookups now use most of each shard's capacity, and any slow shard delays
       them. They're nearly all for different parcels, and printed tracking numbers can't change.
-    ask: How do you fix these lookups, at what price, and why?
+    ask: How do you fix these lookups, and at what price?
     options:
       - text: Keep a global index from number to shard, and update it for each new parcel.
       - text: Double the number of shards, and move half of the parcels to the new ones.

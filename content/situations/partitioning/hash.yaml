@@ -11,7 +11,7 @@ takes:
     situation: >-
       You're spreading 2 TB of orders over several servers, by a hash of the order number. Orders are all about the same
       size, and you only look them up by number. Later, you'll add one more server.
-    ask: How does a hash find its server, how many servers do you start with, and why?
+    ask: How does a hash find its server, and how many servers do you start with?
     controls:
       The hash picks:
         A server, modulo their number: scheme=mod
@@ -43,7 +43,7 @@ takes:
       situation: >-
         Your catalog is hashed by product ID over 100 shards, and one shard can serve 15% of all reads. A viral product
         gets 23% of them, the next one 10%, and the rest far less. A product page may be a few seconds old.
-      ask: What do you do about the busy shard?
+      ask: What do you do about the shard that holds the viral product?
       controls:
         You:
           Go to 1,000 shards: remedy=more-shards
@@ -73,7 +73,7 @@ takes:
       You hash orders by customer ID, so that a customer's order list is on one shard. A reseller now sends 23% of all
       writes, the next customer 10%, and the rest far less. One shard can take 15% of today's writes. Assume that no two
       busy keys share a shard.
-    ask: What do you do about the reseller, how many shards do you run, and why?
+    ask: What do you do about the reseller, and how many shards do you run?
     controls:
       The reseller's orders:
         Stay under one key: remedy=none
@@ -101,10 +101,10 @@ takes:
     harder:
       scenario: hot-key?exponent=1.2&shards=100&sized-for=100&headroom=8
       situation: >-
-        Traffic has nearly doubled, so one of your 100 shards can take only 8% of the writes. The three largest
-        customers send 23%, 10%, and 6%, and the rest add very little to any shard. Again, no two busy keys share a
-        shard.
-      ask: Whose orders do you split, and how far?
+        You hash orders by customer ID over 100 shards, and one shard can take 8% of all writes. The three largest
+        customers send 23%, 10%, and 6%, and the rest add very little to any shard. You can split a customer's orders
+        over several keys, but listing those orders then reads every key. Assume that no two busy keys share a shard.
+      ask: Whose orders do you split, and over how many keys?
       controls:
         Split: { The largest customer: remedy=salt&hot-keys=1, The two largest: remedy=salt&hot-keys=2 }
         Keys for each: { 2: k=2, 4: k=4, 20: k=20 }
@@ -114,7 +114,7 @@ takes:
           headline: One shard still gets {round(100 * hottest_share, 0)}% of the writes.
           reply: >-
             {if(k = 2, 'Half of the largest customer is still over 11% of the writes, on a shard that can take 8%.',
-            'The reseller fits now, but the second customer still sends 10% of the writes to one shard.')}
+            'The largest customer fits, but the second largest sends 10% of the writes to one shard.')}
         - need: An order list reads from at most five shards.
           always: gathers <= 5
           headline: A large customer's order list reads from {gathers} shards.

@@ -11,7 +11,7 @@ takes:
       Like counters are hashed over 20 shards, and each shard takes 5,000 writes a second. One creator's counter gets
       20,000 a second, and its shard is overloaded. The other shards are nearly idle. Each like has to be stored right
       away, as its own write.
-    ask: How do you get that shard's load down, at what price, and why?
+    ask: How do you get that shard's load down, and at what price?
     options:
       - text: Split her counter over ten shards, and add up the parts on each read.
       - text: Double the number of shards, and move half of all the counters.

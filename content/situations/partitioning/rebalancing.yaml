@@ -9,7 +9,7 @@ takes:
     situation: >-
       You're moving a busy partition to a new node, and copying it takes an hour. You can pause its writes for a few
       seconds, but can't lose any. Clients cache the routing map for a minute.
-    ask: What are the steps of the move, and why?
+    ask: What are the steps of the move?
     options:
       - text: Copy, replay the changes, block writes on the old node, apply the last few, and switch.
       - text: Copy, block writes on the old node, and switch the map right away.

@@ -12,7 +12,7 @@ takes:
       You're sharding the orders of a million customers, none of them large. Nine in ten requests list one customer's
       orders, and the rest read or write one order. Every request includes the customer's ID and country, and a quarter
       come from one country. A shard can serve 15% of all requests.
-    ask: What's your shard key, how many shards do you run, and why?
+    ask: What's your shard key, and how many shards do you run?
     controls:
       Shard by a hash of:
         The order ID: keys=100000&exponent=0&scatter=0.9
@@ -42,8 +42,9 @@ takes:
     harder:
       scenario: hot-key?headroom=3&sized-for=20&shards=20
       situation: >-
-        Shipments get their own 20 shards. Scanners and tracking pages send 98% of the requests, and know only a
-        tracking number. The other 2% list one customer's shipments.
+        You're spreading shipments over 20 shards. Your orders are in another database, which is sharded by customer ID.
+        Scanners and tracking pages send 98% of the requests for shipments, and know only a tracking number. The other
+        2% list one customer's shipments, and know only the customer's ID.
       ask: What's the shard key for shipments?
       controls:
         Shard by a hash of:
@@ -67,7 +68,7 @@ takes:
       You're sharding a task tracker. Of all requests, 97% work on one project's tasks, and name its company and
       project. The other 3% are searches across a whole company. Your largest company sends 13% of the traffic, no
       project is large, and a shard can serve 10% of all requests.
-    ask: What's your shard key, how many shards do you run, and why?
+    ask: What's your shard key, and how many shards do you run?
     controls:
       Shard by a hash of:
         The company ID: keys=1000&exponent=1
@@ -99,9 +100,10 @@ takes:
       scenario: hot-key?keys=1000&exponent=1&shards=100&headroom=10&sized-for=100&k=10
       slots: { item: project, request: write }
       situation: >-
-        Each project's activity log is on another 100 shards, by project ID, and is rarely read. A bot makes one project
-        send 13% of all writes, and the next busiest sends 7%. A shard can take 10%.
-      ask: What do you do about that project?
+        A task tracker keeps an activity log for each project. The logs are spread over 100 shards by a hash of the
+        project ID, and are rarely read. A bot makes one project send 13% of all writes, and the next busiest project
+        sends 7%. A shard can take 10% of all writes.
+      ask: What do you do about the busiest project?
       controls:
         The fix:
           Run ten times the shards: remedy=more-shards

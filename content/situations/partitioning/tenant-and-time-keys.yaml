@@ -11,7 +11,7 @@ takes:
       You store metrics for thousands of tenants, and the largest sends more writes than one shard can take. Each tenant
       has many small series, and a query reads one series for one day. Old data has to be deleted by dropping whole
       partitions.
-    ask: What's your partition key, and why?
+    ask: What's your partition key?
     options:
       - text: The series and the day
       - text: The tenant and the day

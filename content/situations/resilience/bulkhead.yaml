@@ -8,9 +8,9 @@ takes:
   - id: reviews-beside-checkout
     situation: >-
       A store's API has one pool of 200 threads. Product pages call the review service 100 times a second, and a call
-      normally takes 50 ms. Sometimes every call hangs until its timeout of 5 seconds. Checkout never calls that service,
-      and has to keep working. On a normal day, no review call may be rejected.
-    ask: How do you protect checkout, and why?
+      normally takes 50 ms. Sometimes every call hangs until its timeout of 5 seconds. Checkout never calls that
+      service, and has to keep working. On a normal day, no review call may be rejected.
+    ask: How do you protect checkout?
     options:
       - text: At most 20 review calls at a time, and the rest are rejected.
       - text: At most 3 review calls at a time, and the rest are rejected.
@@ -22,13 +22,19 @@ takes:
     lesson: >-
       A normal day needs about five threads, so 20 leaves headroom. When the service hangs, it takes only those 20, and
       checkout keeps the other 180.
+    answer: >-
+      I'd allow at most 20 review calls at a time, and reject the rest right away. On a normal day, 100 calls a second
+      at 50 ms keep five threads busy, so 20 leaves headroom. When the service hangs, it holds only those 20, and
+      checkout keeps the other 180. Doubling the pool doesn't help, because five-second hangs would take 500 threads.
+      Letting the extra calls wait doesn't either, since a waiting request holds its thread. The price is that pages go
+      without reviews while the limit is reached.
 
   - id: exports-and-logins
     situation: >-
       Exports and logins already have separate thread pools, of 50 threads each. Both borrow from one pool of 40
       database connections. An export holds its connection for a minute, and a login for a few milliseconds. When
       customers start 50 exports at once, logins time out, although the database itself is nearly idle.
-    ask: What do you change so that logins keep working, and why?
+    ask: What do you change so that logins keep working?
     options:
       - text: Let exports hold at most 30 of the connections.
       - text: Raise the pool for logins to 200 threads.
@@ -40,3 +46,9 @@ takes:
     lesson: >-
       A bulkhead ends at the next thing that's shared. Here that's the connection pool, so exports need a limit that
       leaves some connections free.
+    answer: >-
+      I'd let exports hold at most 30 of the 40 connections. The thread pools are separate, but the connections are
+      shared, and that's what runs out. With the limit, ten always remain for logins, which is plenty at a few
+      milliseconds each. More login threads or retries would only wait for the same empty pool, and 40 export threads
+      could still take every connection. The price is that exports beyond the first 30 have to wait or be rejected, even
+      while some connections are idle.

@@ -13,7 +13,7 @@ takes:
       Your app calls a tax API once a second. When the API is down, calls fail instantly. It has blips of up to three
       seconds, and outages of any length. After each open period, the breaker sends one trial call, and closes if that
       works.
-    ask: What opens your breaker, how long does it stay open, and why?
+    ask: What opens your breaker, and how long does it stay open?
     controls:
       It opens after:
         2 failures in a row: breaker=consecutive&threshold=2
@@ -49,8 +49,11 @@ takes:
       the rest that the service gets, and how long its recovery can go unnoticed.
     harder:
       scenario: circuit-breaker?rate=4
-      situation: The app now makes four calls a second, and the blips still last up to three seconds.
-      ask: What do you set now?
+      situation: >-
+        Your app calls a tax API four times a second, through a circuit breaker. When the API is down, calls fail
+        instantly. It has blips of up to three seconds, and outages of any length. After each open period, the breaker
+        sends one trial call, and closes if that works.
+      ask: What opens your breaker, and how long does it stay open?
       controls:
         It opens after:
           5 failures in a row: breaker=consecutive&threshold=5
@@ -63,7 +66,7 @@ takes:
           always: probes_sent = 0
           headline: The breaker opens on a three-second blip.
           reply: >-
-            A blip is now 12 failures in a row, and you open after {threshold}. The more traffic you have, the shorter
+            A blip causes 12 failures in a row, and you open after {threshold}. The more traffic you have, the shorter
             the blip that trips a fixed count.
         - need: In a two-minute outage, at most 60 calls go out.
           cases: [outage=120]
@@ -78,8 +81,8 @@ takes:
             The API was down for 6 seconds, and your breaker made that {closes_at}. It can't notice a recovery while
             it's open.
       lesson: >-
-        The window now holds 40 calls, so it takes five seconds of failures to reach half. The rule that never opened at
-        one call a second is the right one at four.
+        A ten-second window holds 40 calls, so it takes five seconds of failures to reach half, and a blip is too short
+        for that. This rule needs enough traffic: at one call a second, it would never see 20 calls, and never open.
 
   - id: calls-that-hang
     scenario: circuit-breaker?breaker=consecutive&threshold=5&rate=10&threads=40
@@ -87,7 +90,7 @@ takes:
       Product pages call Reviews 10 times a second, and a healthy call takes 200 ms. When Reviews is down, calls hang
       until they time out. Your breaker opens after five failures in a row. After each open period, it sends one trial
       call, and closes if that works.
-    ask: What's your timeout, how long does the breaker stay open, and why?
+    ask: What's your timeout, and how long does the breaker stay open?
     controls:
       Timeout: { 1 s: timeout=1, 2 s: timeout=2, 10 s: timeout=10, 20 s: timeout=20 }
       It stays open for: { 2 s: open=2, 10 s: open=10, 30 s: open=30, 60 s: open=60 }
@@ -118,9 +121,10 @@ takes:
       often it tries, and how long a recovery can go unnoticed.
     harder:
       situation: >-
-        Reviews is now a vendor's service, and its outages last longer. The vendor asks you to leave it alone while it's
-        down, and you can live without it for a little longer afterward.
-      ask: What do you set now?
+        Product pages call a vendor's Reviews service 10 times a second, and a healthy call takes 200 ms. When it's
+        down, calls hang until they time out, and the vendor asks you to leave it alone. Your circuit breaker opens
+        after five failures in a row. After each open period, it sends one trial call, and closes if that works.
+      ask: What's your timeout, and how long does the breaker stay open?
       require:
         - need: It opens within 3 seconds of an outage's start.
           cases: [outage=60]

@@ -10,7 +10,7 @@ takes:
     situation: >-
       Your service handles 1,000 requests a second, oldest first, and can't tell when a caller has left. For the next
       hour, 2,000 a second will arrive, and you can't add servers. Callers give up after two seconds.
-    ask: How do you get the most requests answered in time, and why?
+    ask: How do you get the most requests answered in time?
     options:
       - text: Cap the queue at about a second of work, and reject the rest.
       - text: Queue a minute's worth of requests, and reject any beyond that.

@@ -11,7 +11,7 @@ takes:
     situation: >-
       A server crashes, and 12,000 card terminals lose their sessions at the same moment. The login service can handle
       1,000 logins a second. Each terminal waits before it logs in again, and doubles its delay after every failure.
-    ask: How does a terminal choose its wait, and why?
+    ask: How does a terminal choose its wait?
     controls:
       A terminal waits: { The full delay: reconnect=backoff, A random part of the delay: reconnect=jitter }
       The first delay: { 1 s: wait=1, 5 s: wait=5, 20 s: wait=20, 60 s: wait=60 }
@@ -37,9 +37,9 @@ takes:
       scenario: retry-storm?load=80&attempts=3
       slots: { client: terminal, service: server }
       situation: >-
-        At lunchtime, 80 new payments arrive every second, whatever happened to the earlier ones. The server can handle
-        100 calls a second, and above that, every call times out. Then it's slow for ten seconds, and they all fail.
-        Payments carry idempotency keys, and you can't do without retries.
+        Card terminals send 80 new payments every second, whatever happened to the earlier ones. The server can handle
+        100 calls a second, and above that, every call times out. Sometimes, it's slow for ten seconds, and all calls
+        fail. Payments carry idempotency keys, and you can't do without retries.
       ask: How do the terminals retry a payment?
       controls:
         Retries:
@@ -64,7 +64,7 @@ takes:
       A read goes from the app through a gateway and a service to a database, and at least one of those three has to
       retry, with backoff and jitter. You get 30 new reads a second, and 45 at peak. The database can handle 100 calls a
       second, and above that, every call times out. Now and then, all calls fail for ten seconds.
-    ask: Which layers retry, how many attempts does each get, and why?
+    ask: Which layers retry, and how many attempts does each get?
     controls:
       Layers that retry: { All three: layers=3, Two: layers=2, One: layers=1 }
       Attempts at each: { 2: attempts=2, 3: attempts=3 }
@@ -88,9 +88,10 @@ takes:
     harder:
       scenario: retry-storm?load=70&layers=3&backoff=on
       situation: >-
-        A service mesh now applies one retry policy to all three layers, and traffic has grown to 70 reads a second. You
-        still can't do without retries.
-      ask: Which policy do you set?
+        Reads pass through three layers to a database: an app, a gateway, and a service. All three have to retry, with
+        backoff and jitter, under one shared policy. You get 70 new reads a second. The database can handle 100 calls a
+        second, and above that, every call times out. Sometimes, all calls fail for ten seconds.
+      ask: Which retry policy do you set for the three layers?
       controls:
         Every layer makes:
           3 attempts: attempts=3

@@ -9,7 +9,7 @@ takes:
     situation: >-
       Checkout charges cards through a provider that supports idempotency keys. A charge takes 200 ms at the median, and
       900 ms at the p99.9. Your own caller gives up after three seconds.
-    ask: What timeout do you set, what do you do when it fires, and why?
+    ask: What timeout do you set, and what do you do when it fires?
     options:
       - text: One second, and I retry with the same key.
       - text: One second, and I report that the charge failed.
@@ -28,7 +28,7 @@ takes:
       Your service books couriers through a partner's API, with a 60-second timeout. Calls take 2 seconds at the p99.9,
       and your users wait for 10. Today, some requests were sent, but got no response. The API has no idempotency keys,
       but you can look up or cancel a booking by your order ID.
-    ask: What timeout do you want, how do you handle those calls, and why?
+    ask: What timeout do you want, and how do you handle those calls?
     options:
       - text: About 3 seconds. Treat the outcome as unknown, and reconcile by order ID.
       - text: About 3 seconds. Mark them as failed, and send the booking again.
