@@ -6,8 +6,8 @@ const offlinePage = "/offline";
 const moduleList = "/simulations/modules"; // see PictureModules.cs
 const patienceMs = (page) => page === "/" ? 10000 : 3000; // an old list misleads, an old guide doesn't
 
-const isSaved = ({ pathname }) => /^\/(practice\/offline|interview-day|guides(\/[^/]+){0,2}(\/read)?)?$/.test(pathname);
-const startsPractice = ({ pathname }) => /^\/(today\/(open|next|more)|practice|questions|guides(\/[^/]+){2})$/.test(pathname);
+const isSaved = ({ pathname }) => /^\/(practice\/offline|interview-day|guides(\/[^/]+){0,2})?$/.test(pathname);
+const startsPractice = ({ pathname }) => /^\/(practice|questions|guides(\/[^/]+){2})?$/.test(pathname);
 const isVersioned = ({ pathname, search }) =>
   /\.[a-z0-9]{10}\.(styles\.)?(css|js|svg)$/.test(pathname) || search.startsWith("?v=");
 const isWidgetModule = ({ pathname }) => /^\/simulations\/(sandbox|stage|widget)\/[^/]+\.js$/.test(pathname);
@@ -39,19 +39,13 @@ addEventListener("fetch", (event) => {
 
 // Where a form leads without a connection. The practice page knows which of today's items it can offer.
 async function findFallback(request) {
-  const { pathname } = new URL(request.url);
-  const form = await request.formData();
-  const item = `/practice/offline?item=${encodeURIComponent(form.get("item") ?? "")}`;
-  if (pathname === "/today/next") {
-    return form.get("page")?.startsWith("/guides/") ? `${item}&read=${encodeURIComponent(form.get("page"))}` : offlinePage;
+  // A page's own form comes here only until forms.js has loaded. Only some of them start practice.
+  const name = (await request.formData()).get("_handler") ?? "";
+  if (name.startsWith("open-")) {
+    return `/practice/offline?item=${encodeURIComponent(name.slice("open-".length))}`;
   }
 
-  // A page's own form comes here only until forms.js has loaded. A guide's Continue starts no practice.
-  if (form.get("_handler") === "continue") {
-    return offlinePage;
-  }
-
-  return pathname === "/today/open" ? item : "/practice/offline";
+  return name === "continue" || new URL(request.url).pathname === "/" ? offlinePage : "/practice/offline";
 }
 
 // Pages ask for what should be saved now, and hear whether it is.

@@ -5,9 +5,6 @@ namespace Interview.Architecture.Tests;
 /// <summary>Keeps one way to post a form. See "Forms" in <c>src/docs/pages.md</c>.</summary>
 public sealed class FormConventionTests
 {
-    /// <summary>The buttons of the day's list.</summary>
-    private const string TodayAction = "action=\"(/today/|@GetKeepGoingAction)";
-
     /// <summary>The forms whose response isn't a page. A script sends them, or they download a file.</summary>
     private static readonly string[] FormsWithoutPage =
     [
@@ -15,14 +12,13 @@ public sealed class FormConventionTests
         "RunningAttempt.razor", "ScorecardPage.razor", "TimedExerciseEditor.razor", "UserPage.razor",
     ];
 
-    /// <summary>The endpoints of those forms, of other requests that scripts send, and of the day's list.</summary>
+    /// <summary>The endpoints of those forms, and of other requests that scripts send.</summary>
     private static readonly string[] PostEndpoints =
     [
         "AssessmentEndpoints.cs", "BookmarkEndpoints.cs", "CalculatorEndpoints.cs", "ChallengeEndpoints.cs",
         "DebriefPreviewEndpoints.cs", "DesignRunEndpoints.cs", "DocumentVersionEndpoints.cs", "EditPreviewEndpoints.cs",
         "MatchEndpoints.cs", "PartnerQueueEndpoints.cs", "PasskeyEndpoints.cs", "RoomEndpoints.cs",
-        "ScreenEndpoints.cs", "TimedExerciseEndpoints.cs", "TodayEndpoints.cs", "UnsubscribeEndpoints.cs",
-        "UserEndpoints.cs",
+        "ScreenEndpoints.cs", "TimedExerciseEndpoints.cs", "UnsubscribeEndpoints.cs", "UserEndpoints.cs",
     ];
 
     private static IEnumerable<string> WebSource =>
@@ -30,7 +26,7 @@ public sealed class FormConventionTests
 
     [Fact]
     public void A_form_that_leads_to_a_page_is_a_PostForm() => Assert.Equal(
-        FormsWithoutPage, ListMatches(WebSource, $"<form\\s(?![^>]*{TodayAction})[^>]*method=\"post\""));
+        FormsWithoutPage, ListMatches(WebSource, "<form\\s[^>]*method=\"post\""));
 
     [Fact]
     public void Only_PostForm_uses_Blazor_s_own_form_handling() =>

@@ -580,21 +580,6 @@ if (!customElements.get("in-view")) {
   customElements.define("in-view", InView);
 }
 
-// <count-due>: comes with feedback. The answer may change how many reviews are due, so the navigation counts again.
-class CountDue extends HTMLElement {
-  async connectedCallback() {
-    const badge = document.getElementById("due-reviews"); // today's bar has none
-    const answer = badge && await fetch("/practice/due", { cache: "no-store" }).catch(() => null);
-    if (answer?.ok) {
-      badge.innerHTML = await answer.text();
-    }
-  }
-}
-
-if (!customElements.get("count-due")) {
-  customElements.define("count-due", CountDue);
-}
-
 // Escape folds the explanation of a term while the pointer or the focus stays; whoever comes back sees it again.
 document.addEventListener("keydown", (event) => {
   if (event.key === "Escape") {

@@ -9,7 +9,7 @@
  * @typedef {{ hintCount: number, eliminated: string, tags: Tags, grades: Grade[] }} AnswerKey
  * @typedef {{ id: string, parts: string[] }} Try
  * @typedef {{ state: string, canRetry?: boolean, isShown?: boolean }} Result Its state is the first try's.
- * @typedef {{ hints: number, tries: Try[], outcome?: Result, hasReadGuide?: boolean }} Progress
+ * @typedef {{ hints: number, tries: Try[], outcome?: Result }} Progress
  */
 
 const storageKey = "offline-practice";
@@ -85,12 +85,12 @@ class Card {
   /** @param {string[]} parts Empty if the answer was revealed. */
   #queueTry(parts) {
     const { id: question, content, seed } = this.form.dataset;
-    const { hints, tries, hasReadGuide } = this.progress;
+    const { hints, tries } = this.progress;
     const isRevealed = parts.length === 0;
     const certainty = isRevealed ? null : Number(new FormData(this.form).get("certainty")) || null;
     const answer = { question, content, seed, parts, hints, isRevealed, certainty, previousTry: tries.at(-1)?.id };
     const id = createId();
-    document.dispatchEvent(new CustomEvent("answered", { detail: { id, owner: this.owner, hasReadGuide, ...answer } }));
+    document.dispatchEvent(new CustomEvent("answered", { detail: { id, owner: this.owner, ...answer } }));
     tries.push({ id, parts });
   }
 
@@ -282,12 +282,6 @@ class OfflineSession extends HTMLElement {
   #showNext() {
     const steps = this.#listSteps();
     const step = steps.find(({ progress }) => !isSettled(progress));
-    const guide = this.#findUnreadGuide(step);
-    if (guide) {
-      location.replace(guide);
-      return;
-    }
-
     if (!step) {
       this.#showEnd();
       return;
@@ -304,24 +298,6 @@ class OfflineSession extends HTMLElement {
       event.preventDefault();
       this.#handle(card, event.submitter?.getAttribute("value"));
     });
-  }
-
-  /**
-   * The guide to read before a question, or that of an item without any. Its Next button leads back here.
-   * @param {{ template: HTMLElement, progress: Progress }} [step]
-   */
-  #findUnreadGuide(step) {
-    const topic = this.#item.guides?.split(" ")
-      .find((slug) => slug === step?.template.dataset.topic || this.#questions.length === 0);
-    const url = `/guides/${topic}/read`;
-    const isJustRead = new URLSearchParams(location.search).get("read") === url;
-    if (step && isJustRead) {
-      step.progress.hasReadGuide = true;
-    }
-
-    const wasRead = this.#questions
-      .some(({ template, first }) => template.dataset.topic === topic && first.hasReadGuide);
-    return topic && !isJustRead && !wasRead ? url : null;
   }
 
   /** @param {Card} card @param {string | null} [action] */

@@ -48,6 +48,5 @@ internal static class LearnerMerge
         }
 
         await ShortMocks.Renumber(db, account);
-        await Takes.Recount(db, account);
     }
 }

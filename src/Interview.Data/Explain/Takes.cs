@@ -30,38 +30,13 @@ public sealed class Takes(ITransactionRunner transactions, IDbContextFactory<Int
 
     /// <summary>Stores a take's new events, and returns its ID. Returns null if another tab got there first.</summary>
     /// <param name="before">The take as it was loaded.</param>
-    /// <param name="today">The learner's study day, or null if the new event is a model's and not theirs.</param>
+    /// <param name="today">The learner's study day. It's needed only for a new take.</param>
     public Task<Guid?> TrySave(Guid user, Take before, Take after, DateOnly? today) => transactions.RunForLearner(
         user,
-        db => before.Id is null ? TryInsert(db, user, after, today!.Value) : TryUpdate(db, user, before, after, today),
+        db => before.Id is null ? TryInsert(db, user, after, today!.Value) : TryUpdate(db, user, before, after),
         CancellationToken.None);
 
     internal static IQueryable<TakeRow> Query(InterviewDb db, Guid user) => db.Takes.Where(row => row.UserId == user);
-
-    /// <summary>After two learners' takes are merged, turns those into practice that wouldn't have counted.</summary>
-    internal static async Task Recount(InterviewDb db, Guid user)
-    {
-        var takes = await QueryResults(db, user).ToListAsync();
-        var repeats = new List<Guid>();
-        foreach (var topic in takes.Where(take => take.Counts).GroupBy(take => take.Topic, StringComparer.Ordinal))
-        {
-            var counted = new List<PastTake>();
-            foreach (var take in topic)
-            {
-                if (new TakeSchedule([take.Situation], counted).Allows(take.Situation, take.Day))
-                {
-                    counted.Add(take);
-                }
-                else
-                {
-                    repeats.Add(take.Id);
-                }
-            }
-        }
-
-        await Query(db, user).Where(row => repeats.Contains(row.Id))
-            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Counts, false));
-    }
 
     private static IQueryable<PastTake> QueryResults(InterviewDb db, Guid user) => Query(db, user)
         .OrderBy(row => row.At)
@@ -69,6 +44,7 @@ public sealed class Takes(ITransactionRunner transactions, IDbContextFactory<Int
         .Select(row => new PastTake(row.Topic, row.Situation, row.Day, row.Counts)
         {
             Id = row.Id,
+            Number = row.Number,
             At = row.At,
             Held = row.Held,
             WasRun = row.WasRun,
@@ -105,15 +81,15 @@ public sealed class Takes(ITransactionRunner transactions, IDbContextFactory<Int
             Day = today,
             At = now,
             WasRun = take.Script.First.Scenario is not null,
-            Held = take.Held,
-            Said = take.Said,
+            Held = take.Decision?.Holds,
+            Said = null,
             Points = take.Script.Points.Length,
         });
         await db.SaveChangesAsync();
         return id;
     }
 
-    private async Task<Guid?> TryUpdate(InterviewDb db, Guid user, Take before, Take after, DateOnly? today)
+    private static async Task<Guid?> TryUpdate(InterviewDb db, Guid user, Take before, Take after)
     {
         var query = Query(db, user).Where(row => row.Id == before.Id);
         var stored = await query.SingleOrDefaultAsync();
@@ -122,15 +98,7 @@ public sealed class Takes(ITransactionRunner transactions, IDbContextFactory<Int
             return null;
         }
 
-        // Once a take has passed or failed, its day is fixed.
-        var isOpen = today is not null && before.Held != false && before.Said is null;
-        var day = isOpen ? today!.Value : stored.Day;
-        await query.ExecuteUpdateAsync(rows => rows
-            .SetProperty(row => row.Events, EventJson.Write(after.Events))
-            .SetProperty(row => row.Day, day)
-            .SetProperty(row => row.At, isOpen ? time.GetNow() : stored.At)
-            .SetProperty(row => row.Held, after.Held)
-            .SetProperty(row => row.Said, after.Said));
+        await query.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Events, EventJson.Write(after.Events)));
         return stored.Id;
     }
 }

@@ -25,7 +25,7 @@ internal sealed record TakeRow
     /// <summary>What has happened, as a JSON array. It only grows.</summary>
     public required string Events { get; init; }
 
-    /// <summary>The study day on which it passed or failed, or until then, of its latest step.</summary>
+    /// <summary>The study day of its decision.</summary>
     public required DateOnly Day { get; init; }
 
     /// <summary>The time that <see cref="Day"/> is for.</summary>

@@ -11,13 +11,14 @@ namespace Interview.Data.Plans;
 internal static class PlanMerge
 {
     private const string InterviewVerb = "interview";
+    private const string VisitVerb = "visit";
 
     /// <summary>
     /// The first words of the entries that belong to one plan's schedule, such as its days off and the end of a day.
     /// They would contradict the other plan. All other entries record work.
     /// </summary>
     private static readonly ImmutableArray<string> ScheduleVerbs =
-        [InterviewVerb, "round", "paused", "less", "began", "started", "off", nameof(StudyActionKind.Ended)];
+        [InterviewVerb, "round", "paused", "began", "started", "off", nameof(StudyActionKind.Ended)];
 
     /// <summary>
     /// Keeps the account's plan, unless only the visitor follows a plan that they made. The plan that stays gets the
@@ -45,8 +46,7 @@ internal static class PlanMerge
         var keepsAccountPlan = accountPlan is not null && !YieldsTo(accountPlan, visitorPlan, hasInterviewAhead);
         var kept = keepsAccountPlan ? accountPlan! : visitorPlan;
         var replaced = keepsAccountPlan ? visitorPlan : accountPlan;
-        var work = replaced?.Ticks
-            .Where(entry => !ScheduleVerbs.Contains(GetVerb(entry.Key), StringComparer.Ordinal)) ?? [];
+        var work = replaced is null ? [] : ListWork(replaced, kept);
         var interviews = ListInterviews(accountPlan);
         if (!hasInterviewAhead)
         {
@@ -64,6 +64,17 @@ internal static class PlanMerge
         await db.StudyPlans.Where(row => row.UserId == kept.UserId).ExecuteUpdateAsync(rows => rows
             .SetProperty(row => row.Ticks, ticks)
             .SetProperty(row => row.CalendarKey, calendarKey));
+    }
+
+    /// <summary>A day's visits are numbered, so they're taken over only if the plan that stays has none then.</summary>
+    private static IEnumerable<KeyValuePair<string, DateTimeOffset>> ListWork(StudyPlanRow replaced, StudyPlanRow kept)
+    {
+        var visitDays = kept.Ticks.Keys.Select(FindVisitDay).OfType<string>().ToList();
+        return replaced.Ticks
+            .Where(entry => !ScheduleVerbs.Contains(GetVerb(entry.Key), StringComparer.Ordinal))
+            .Where(entry => FindVisitDay(entry.Key) is not { } day || !visitDays.Contains(day));
+
+        static string? FindVisitDay(string entry) => entry.Split(' ') is [VisitVerb, var day, ..] ? day : null;
     }
 
     private static bool YieldsTo(StudyPlanRow accountPlan, StudyPlanRow visitorPlan, bool hasInterviewAhead)

@@ -5,17 +5,15 @@ using Interview.Questions.Situations;
 
 namespace Interview.Mocks.Explain;
 
-/// <summary>One go at explaining a topic. Like a solo mock, its state follows from its events alone.</summary>
+/// <summary>A learner's decision in one situation, and their answer to the pushback. It follows from events.</summary>
 /// <param name="Topic">The topic's slug.</param>
-/// <param name="Counts">Whether it decides the topic's standing. Otherwise it's practice.</param>
+/// <param name="Counts">Whether the situation was new to the learner. Otherwise, the take is a repeat.</param>
 public sealed record Take(string Topic, TakeScript Script, bool Counts)
 {
+    internal const string DecisionStep = "decide";
     internal const string AnswerStep = "answer";
-    internal const string FirstStep = "decide";
-    internal const string HarderStep = "harder";
-    internal const string CheckStep = "check";
 
-    /// <summary>Null until its first answer is stored.</summary>
+    /// <summary>Null until its decision is stored.</summary>
     public Guid? Id { get; init; }
 
     /// <summary>How many takes of the topic came before it.</summary>
@@ -23,81 +21,55 @@ public sealed record Take(string Topic, TakeScript Script, bool Counts)
 
     public ImmutableArray<StepEvent> Events { get; init; } = [];
 
-    /// <summary>The first decision, and its one repair.</summary>
-    public DecisionStep First => new(FirstStep, Script.First, ListEvents(FirstStep), MaxTries: 2);
+    /// <summary>The decision that's scored, or null before it's made.</summary>
+    public Decision? Decision => Events.OfType<DecisionCommitted>().FirstOrDefault()?.Decision;
 
-    /// <summary>The harder decision, or null unless the first or its repair held.</summary>
-    public DecisionStep? Harder =>
-        Script.Harder is { } prompt && First.Holds
-            ? new(HarderStep, prompt, ListEvents(HarderStep), MaxTries: 1)
-            : null;
-
-    /// <summary>The decision that's being made, or null in any other phase.</summary>
-    public DecisionStep? Current => Phase switch
+    public TakePhase Phase => Decision switch
     {
-        TakePhase.Decide => First,
-        TakePhase.Harder => Harder,
-        _ => null,
+        // Takes of data format 9 began with the words, so a stored one can lack its decision.
+        null => Events.IsEmpty ? TakePhase.Decide : TakePhase.Compare,
+        { Holds: false } => TakePhase.Broke,
+        _ => Events.OfType<TextAnswered>().Any() ? TakePhase.Compare : TakePhase.Pushback,
     };
-
-    public TakePhase Phase
-    {
-        get
-        {
-            if (ListEvents(AnswerStep).IsEmpty)
-            {
-                return TakePhase.Answer;
-            }
-
-            if (!First.IsFinished)
-            {
-                return TakePhase.Decide;
-            }
-
-            if (Harder is { IsFinished: false })
-            {
-                return TakePhase.Harder;
-            }
-
-            return Said is null ? TakePhase.Check : TakePhase.Result;
-        }
-    }
 
     /// <summary>What the learner typed or dictated, if anything.</summary>
     public string Words => Events.OfType<TextAnswered>().FirstOrDefault()?.Text ?? "";
 
-    /// <summary>Whether they said "I don't know", so that they have no points to check.</summary>
-    public bool IsUnknown => ListEvents(AnswerStep).OfType<AnswerRevealed>().Any();
-
-    /// <summary>How long they answered aloud, by the browser's clock.</summary>
-    public int Seconds => ListEvents(AnswerStep).FirstOrDefault()?.Seconds ?? 0;
-
-    /// <summary>Whether the first decision held, or null before it's made.</summary>
-    public bool? Held => First.Tries.FirstOrDefault()?.Holds;
-
-    /// <summary>How many points the learner says that they made, or null before they've checked.</summary>
-    public int? Said => Events.OfType<AnswerChecked>().FirstOrDefault()?.Said.Length;
-
     public ModelReplied? Reply => Events.OfType<ModelReplied>().FirstOrDefault();
 
-    /// <summary>How many of the points that were checked off a model marked as missing or wrong.</summary>
-    public int Unheard => Reply?.CountUnheard(Events.OfType<AnswerChecked>().SelectMany(check => check.Said)) ?? 0;
+    /// <summary>What the learner answers aloud after a decision that works.</summary>
+    public string Question => Events is [TextAnswered, ..]
+        ? Script.First.Ask
+        : Script.Pushback?.Question ?? "Why is that the right decision?";
+
+    /// <summary>The paragraphs of a strong answer to <see cref="Question"/>, as plain text.</summary>
+    public ImmutableArray<string> StrongAnswer => Script switch
+    {
+        { Pushback: { } pushback } => [.. pushback.Answers.Plain.Split('\n', StringSplitOptions.RemoveEmptyEntries)],
+        { Answer: { } answer } => [answer],
+        _ => Script.Points.Insert(0, Script.First.Lesson.Plain),
+    };
 
     /// <summary>Identifies a form's screen, so that a second tab or click can't answer the next.</summary>
-    public string Version => FormattableString.Invariant(
-        $"{Number}.{Script.Id}.{Events.Count(stepEvent => stepEvent is not ModelReplied)}");
+    public string Version =>
+        GetVersionPrefix(Number, Script.Id) + FormattableString.Invariant($"{Events.Count(IsLearners)}");
 
-    /// <summary>Returns null without words, and before the decisions, which a reply would give away.</summary>
+    /// <summary>Gets what every <see cref="Version"/> of one take begins with.</summary>
+    public static string GetVersionPrefix(int number, string situation) =>
+        FormattableString.Invariant($"{number}.{situation}.");
+
+    /// <summary>Creates what a model is asked about the learner's words, or returns null if there are none.</summary>
     public AnswerPrompt? CreatePrompt()
     {
-        if (Words.Length == 0 || Phase < TakePhase.Check)
+        if (Words.Length == 0 || Decision is not { Holds: true })
         {
             return null;
         }
 
-        return new AnswerPrompt(Script.First.Ask, Script.Points, Words)
+        var decision = string.Join("; ", Script.First.Describe(Decision.Options));
+        return new AnswerPrompt(Question, StrongAnswer, Words)
         {
-            Task = Script.First.Situation.Plain,
+            Task = $"{Script.First.Situation.Plain} {Script.First.Ask} The candidate decided: {decision}",
             Requirements = [.. Script.First.Requirements.Select(requirement => requirement.Need)],
         };
     }
@@ -110,17 +82,22 @@ public sealed record Take(string Topic, TakeScript Script, bool Counts)
     /// <summary>Whether this take went through another state of it.</summary>
     public bool Follows(Take earlier) => StepEventComparison.BeginWith(Events, earlier.Events);
 
-    public Take With(ModelReplied reply) => this with { Events = Events.Add(reply with { Step = CheckStep }) };
+    public Take With(ModelReplied reply) => this with { Events = Events.Add(reply with { Step = AnswerStep }) };
 
-    private ImmutableArray<StepEvent> ListEvents(string step) => Events.RemoveAll(stepEvent => stepEvent.Step != step);
+    private static bool IsLearners(StepEvent stepEvent) => stepEvent is not ModelReplied;
 }
 
-/// <summary>The parts of a take, in order.</summary>
+/// <summary>How far a take has come.</summary>
 public enum TakePhase
 {
-    Answer,
     Decide,
-    Harder,
-    Check,
-    Result,
+
+    /// <summary>The decision didn't work. The take is over, because the learner's fix isn't stored.</summary>
+    Broke,
+
+    /// <summary>The decision worked, and the interviewer's question waits for an answer.</summary>
+    Pushback,
+
+    /// <summary>The learner has answered it, and sees a strong answer.</summary>
+    Compare,
 }

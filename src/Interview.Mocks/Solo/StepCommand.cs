@@ -59,9 +59,6 @@ public enum StepRefusal
     /// <summary>The session has moved on since the screen was shown.</summary>
     Stale,
     NoChoice,
-
-    /// <summary>A repair is the decision that already broke.</summary>
-    Unchanged,
     EmptyBoard,
     UnreadableEstimate,
     TooLong,

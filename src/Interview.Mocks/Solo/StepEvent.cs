@@ -75,7 +75,7 @@ internal sealed record RunClosed : StepEvent;
 /// <summary>The learner committed to a decision in Explain.</summary>
 internal sealed record DecisionCommitted(Decision Decision) : StepEvent;
 
-/// <summary>The learner asked for a decision that holds.</summary>
+/// <summary>The learner asked for a decision that holds. Only takes that are already stored have it.</summary>
 internal sealed record SolutionShown(Decision Decision) : StepEvent;
 
 internal sealed record AnswerRevealed : StepEvent;

@@ -4,13 +4,12 @@ using Interview.Practice.Memory;
 namespace Interview.Practice.Coaching;
 
 /// <summary>
-/// The review schedule of a topic, or of one of the learner's own questions: whole days, and no partial credit.
+/// What FSRS knows about a topic, or one of the learner's own questions: whole days, and no partial credit.
 /// </summary>
 /// <param name="Subject">The topic's slug, or the question's ID.</param>
 /// <param name="Skill">The result of replaying the answers to all of its questions.</param>
 /// <param name="Last">The latest of those answers.</param>
-/// <param name="WasEverMissed">Whether any of them was a miss.</param>
-public sealed record Card(string Subject, SkillRecord Skill, DayAnswer Last, bool WasEverMissed)
+public sealed record Card(string Subject, SkillRecord Skill, DayAnswer Last)
 {
     public DateOnly DueOn => DateOnly.FromDateTime(Skill.Memory!.DueAt.DateTime);
 
@@ -18,8 +17,7 @@ public sealed record Card(string Subject, SkillRecord Skill, DayAnswer Last, boo
     {
         var score = answer.IsRight ? 1 : 0;
         var review = new PastAnswer(subject, Midnight(answer.Day), score, score, answer.Confidence);
-        var wasEverMissed = before is { WasEverMissed: true } || !answer.IsRight;
-        return new Card(subject, SkillRecord.After(before?.Skill, review, schedule), answer, wasEverMissed);
+        return new Card(subject, SkillRecord.After(before?.Skill, review, schedule), answer);
     }
 
     private static DateTimeOffset Midnight(DateOnly day) => new(day, TimeOnly.MinValue, TimeSpan.Zero);

@@ -4,7 +4,9 @@ namespace Interview.Practice.Coaching;
 
 /// <summary>One line of a day's list.</summary>
 /// <param name="Activity">What to do.</param>
-/// <param name="Subjects">The topics, lookup, design, stage, or exercise to work on.</param>
+/// <param name="Subjects">
+/// The lookup, design, stage, or exercise to work on. For the topics of a day ahead, it's the expected first visits.
+/// </param>
 /// <param name="Minutes">How long it takes.</param>
 public sealed record DayItem(Activity Activity, ImmutableArray<string> Subjects, double Minutes)
 {
@@ -14,58 +16,26 @@ public sealed record DayItem(Activity Activity, ImmutableArray<string> Subjects,
     /// <summary>The knowledge gap that this item closes, if any.</summary>
     public StudyGap? Gap { get; init; }
 
-    /// <summary>One lesson for each subject. Empty for other kinds of work.</summary>
-    public ImmutableArray<Lesson> Lessons { get; init; } = [];
-
-    public IEnumerable<LessonStep> StepsLeft => Lessons.SelectMany(lesson => lesson.Steps).Where(step => !step.IsDone);
-
-    /// <summary>The topics that are still to be read.</summary>
-    public IEnumerable<string> ToRead =>
-        Lessons.Where(lesson => lesson.Steps.Any(step => step is { Kind: StepKind.Read, IsDone: false }))
-            .Select(lesson => lesson.Subject);
-
-    /// <summary>The questions that are still to be answered.</summary>
-    public IEnumerable<string> ToAnswer => StepsLeft.Select(step => step.Question).OfType<string>();
-
     /// <summary>How much of it is done, from 0 to 1. A missed answer is work done, too.</summary>
     public double Progress { get; init; }
 
     public bool IsDone => Progress >= 1;
 
-    /// <summary>Whether the item is postponed because the learner has less time today.</summary>
-    public bool Moves { get; init; }
-
-    /// <summary>The keys of its finished lessons, or its own if it's finished and has none.</summary>
-    public IEnumerable<string> DoneKeys =>
-        Lessons.IsEmpty && IsDone ? [Key] : Lessons.Where(lesson => lesson.IsDone).Select(GetKey);
-
-    /// <summary>Gets a key for one of its lessons, with the same properties as <see cref="Key"/>.</summary>
-    public string GetKey(Lesson lesson) => $"{Activity}:{lesson.Subject}";
-
-    internal static DayItem ForGap(StudyGap gap) => new(Activity.StillOpen, [gap.Subject], StudyGap.Minutes)
+    /// <summary>The action that completes it, or null if answers do.</summary>
+    public StudyActionKind? Action => Activity switch
     {
-        Gap = gap,
-        Lessons = gap.IsRead ? [new Lesson(gap.Subject, [new(StepKind.Read, StudyGap.Minutes)])] : [],
+        Activity.StillOpen => Gap!.IsRead ? StudyActionKind.Read : StudyActionKind.Said,
+        Activity.Lookup => StudyActionKind.ReadLookup,
+        Activity.Code => StudyActionKind.Coded,
+        Activity.ReadDesign => StudyActionKind.ReadDesign,
+        Activity.GuidedDesign => StudyActionKind.Guided,
+        Activity.TimedDesign => StudyActionKind.Timed,
+        Activity.DayPage => StudyActionKind.DayPage,
+        _ => null,
     };
 
-    /// <summary>Creates an item from the first lessons that fit in the given minutes. It may have none.</summary>
-    internal static DayItem FromLessons(Activity activity, IEnumerable<Lesson> lessons, double maxMinutes)
-    {
-        var chosen = new List<Lesson>();
-        var minutes = 0.0;
-        foreach (var lesson in lessons)
-        {
-            if (Math.Round(minutes + lesson.Minutes - maxMinutes, digits: 6) > 0)
-            {
-                break;
-            }
-
-            chosen.Add(lesson);
-            minutes += lesson.Minutes;
-        }
-
-        return new DayItem(activity, [.. chosen.Select(lesson => lesson.Subject)], minutes) { Lessons = [.. chosen] };
-    }
+    internal static DayItem ForGap(StudyGap gap) =>
+        new(Activity.StillOpen, [gap.Subject], StudyGap.Minutes) { Gap = gap };
 }
 
 /// <summary>The kinds of item in a daily list, in display order.</summary>
@@ -73,10 +43,10 @@ public enum Activity
 {
     /// <summary>A timed design. It comes first, while the learner is fresh.</summary>
     TimedDesign,
-    Reviews,
     StillOpen,
-    Explain,
-    NewTopics,
+
+    /// <summary>The visits to topics, which get all the time that the other items leave.</summary>
+    Topics,
     Lookup,
     Code,
     ReadDesign,
@@ -89,15 +59,20 @@ public enum Activity
 /// <param name="Items">What to do, in order; empty on a day off.</param>
 public sealed record DayList(DateOnly Day, ImmutableArray<DayItem> Items)
 {
-    /// <summary>The total duration in minutes, excluding postponed items.</summary>
-    public double Minutes => Math.Round(Items.Where(item => !item.Moves).Sum(item => item.Minutes), digits: 6);
+    public double Minutes => Math.Round(Items.Sum(item => item.Minutes), digits: 6);
 
     /// <summary>How long the unfinished parts take.</summary>
     public double MinutesLeft => Left.Sum(item => item.Minutes * (1 - item.Progress));
 
     /// <summary>What is left to do, in order.</summary>
-    public IEnumerable<DayItem> Left => Items.Where(item => item is { IsDone: false, Moves: false });
+    public IEnumerable<DayItem> Left => Items.Where(item => !item.IsDone);
 
     /// <summary>The item with an activity that a day has only once, or null.</summary>
     public DayItem? this[Activity activity] => Items.FirstOrDefault(item => item.Activity == activity);
+
+    /// <summary>Replaces the item for topics, or removes it.</summary>
+    internal DayList WithTopics(DayItem? topics) => this with
+    {
+        Items = [.. Items.Select(item => item.Activity == Activity.Topics ? topics : item).OfType<DayItem>()],
+    };
 }

@@ -23,7 +23,7 @@ public static class ExamForecast
     /// <returns>Null until half of the topics have an answer.</returns>
     internal static (int From, int To)? Predict(TopicEstimates estimates, IReadOnlyCollection<string> topics)
     {
-        var newTopics = topics.Count(topic => estimates.Classify(topic) == TopicStanding.New);
+        var newTopics = topics.Count(topic => estimates.GetStanding(topic) == TopicStanding.New);
         if (topics.Count == 0 || 2 * newTopics > topics.Count)
         {
             return null;

@@ -1,80 +1,97 @@
-using Interview.Practice.Explain;
-
 namespace Interview.Practice.Coaching;
 
 /// <summary>Simulates a learner who follows the plan, with evenly spaced misses at their current level.</summary>
-internal sealed class ExpectedLearner(StudyProgress progress)
+/// <param name="progress">The learner's progress, which is advanced in place.</param>
+internal sealed class ExpectedLearner(StudyProgress progress, Countdown countdown)
 {
     private readonly double _missRate = 1 - progress.Estimates.Level;
     private int _answerCount;
 
-    public void Do(DayList list)
+    /// <summary>Does what's left of a day's list, and returns the list with the topics that it came to.</summary>
+    public DayList Do(DayList list, DayVisits visits)
     {
-        foreach (var item in list.Left)
+        foreach (var item in list.Left.Where(item => item.Activity != Activity.Topics))
         {
-            AnswerQuestions(list.Day, item);
-            RecordActions(list.Day, item);
-            if (item.Activity == Activity.TimedDesign)
+            Do(list.Day, item);
+        }
+
+        if (list[Activity.Topics] is not { IsDone: false } topics)
+        {
+            return list;
+        }
+
+        var planner = new VisitPlanner(list.Day, progress, countdown, () => topics.Minutes);
+        while (visits.Open is not null || planner.HasSittingLeft(visits))
+        {
+            visits = DoSitting(list.Day, planner, visits);
+        }
+
+        var firsts = visits.All
+            .Where(visit => visit.Reason is VisitReason.Missed or VisitReason.New or VisitReason.Known);
+        var minutes = topics.Minutes - visits.Minutes < VisitPlanner.MinMinutes ? topics.Minutes : visits.Minutes;
+        return list.WithTopics(visits.All.IsEmpty
+            ? null
+            : topics with { Subjects = [.. firsts.Select(visit => visit.Subject)], Minutes = minutes });
+    }
+
+    /// <summary>Finishes the open sitting, or else does the next one.</summary>
+    public DayVisits DoSitting(DateOnly day, VisitPlanner planner, DayVisits visits)
+    {
+        visits = visits.Open is null ? planner.BeginSitting(visits) : visits;
+        while (visits.Open is { Step: { } step } visit)
+        {
+            if (!planner.Steps.CanFinish(visit))
             {
-                progress.Apply(new StudyGap(list.Day, GapKind.Stage, $"{item.Subjects[0]}/weakest"));
-                progress.Apply(new StudyGap(list.Day, GapKind.Stage, $"{item.Subjects[0]}/next-weakest"));
+                var isDecision = step.Kind == StepKind.Explain;
+                var answer = Answer(day, step.Question);
+                progress.Apply(answer with { IsDecision = isDecision, Topic = isDecision ? visit.Subject : null });
             }
-        }
-    }
 
-    private void AnswerQuestions(DateOnly day, DayItem item)
-    {
-        foreach (var question in ListQuestions(item))
-        {
-            // An answer is a miss whenever the expected number of misses reaches the next whole number.
-            var missesBefore = (int)(_answerCount * _missRate);
-            _answerCount++;
-            var missesAfter = (int)(_answerCount * _missRate);
-            var isRight = missesAfter == missesBefore;
-            progress.Apply(new DayAnswer(day, question, isRight) { IsInExam = item.Activity == Activity.Exam });
-        }
-    }
-
-    private void RecordActions(DateOnly day, DayItem item)
-    {
-        if (item.Lessons.IsEmpty)
-        {
-            foreach (var subject in item.Subjects)
+            if (planner.Steps.FindAction(visit) is { } action)
             {
-                progress.Apply(new StudyAction(day, CompletionChecker.GetActionKind(item.Activity), subject));
+                progress.Apply(new StudyAction(day, action, visit.Subject));
             }
+
+            visits = planner.FinishStep(visits);
         }
 
-        foreach (var lesson in item.Lessons)
+        return visits;
+    }
+
+    private void Do(DateOnly day, DayItem item)
+    {
+        if (item.Action is { } action)
         {
-            foreach (var step in lesson.Steps.Where(step => !step.IsDone))
-            {
-                Do(day, lesson.Subject, step.Kind);
-            }
+            progress.Apply(new StudyAction(day, action, item.Subjects.FirstOrDefault() ?? ""));
+        }
+
+        if (item.Activity == Activity.TimedDesign)
+        {
+            progress.Apply(new StudyGap(day, GapKind.Stage, $"{item.Subjects[0]}/weakest"));
+            progress.Apply(new StudyGap(day, GapKind.Stage, $"{item.Subjects[0]}/next-weakest"));
+        }
+
+        if (item.Activity == Activity.Exam)
+        {
+            TakeExam(day);
         }
     }
 
-    private void Do(DateOnly day, string topic, StepKind step)
+    private void TakeExam(DateOnly day)
     {
-        if (LessonStep.FindAction(step) is { } action)
+        var steps = new VisitSteps(day, progress);
+        var topics = progress.ExamTopics.Take(ExamForecast.ExamLength);
+        foreach (var question in topics.Select(topic => steps.FindQuestion(topic)).OfType<string>())
         {
-            progress.Apply(new StudyAction(day, action, topic));
-        }
-        else if (step == StepKind.Explain)
-        {
-            var (situation, counts) = progress.GetTakeSchedule(progress.Syllabus.FindTopic(topic)!).Pick(day);
-            progress.Apply(new PastTake(topic, situation, day, counts) { Held = true, Said = 0 });
+            progress.Apply(Answer(day, question) with { IsInExam = true });
         }
     }
 
-    private IEnumerable<string> ListQuestions(DayItem item) => item.Activity == Activity.Exam
-        ? ListExamTopics().Select(topic => Lesson.DrawQuestion(topic, progress))
-        : item.ToAnswer;
-
-    /// <summary>An exam's draw is unknown. It gets the started topics, so that the others keep their lessons.</summary>
-    private IEnumerable<string> ListExamTopics()
+    /// <summary>An answer is a miss whenever the expected number of misses reaches the next whole number.</summary>
+    private DayAnswer Answer(DateOnly day, string question)
     {
-        var started = progress.ExamTopics.Where(progress.HasStarted).ToList();
-        return (started.Count > 0 ? started : progress.ExamTopics).Take(ExamForecast.ExamLength);
+        var missesBefore = (int)(_answerCount * _missRate);
+        _answerCount++;
+        return new DayAnswer(day, question, IsRight: (int)(_answerCount * _missRate) == missesBefore);
     }
 }

@@ -57,29 +57,21 @@ internal sealed class FixedItems(StudyProgress progress, Countdown countdown)
         return daysLeft == 1 ? [mock] : exam;
     }
 
+    /// <summary>Lists the planned days of the exam and the mock, unless they're done.</summary>
+    public IEnumerable<(Activity Activity, DateOnly Day)> ListDates()
+    {
+        if (ExamDay > 0 && !IsExamDone)
+        {
+            yield return (Activity.Exam, ExamDate);
+        }
+
+        if (ExamDay > 0 && !IsMockDone && DesignDays.FindNext(progress) is not null)
+        {
+            yield return (Activity.TimedDesign, countdown.Days[^(ExamDay - 1)]);
+        }
+    }
+
     /// <summary>Whether a day has to make time for a worked design, which a long plan shows before its mock.</summary>
     public bool NeedsWorkedDesign(int daysLeft) =>
         countdown.Days.Length >= LongPlanDays && daysLeft == ExamDay + 1 && !DesignDays.HasSeenDesign(progress);
-
-    /// <summary>Gets the minutes that a later day is expected to spend on its fixed item.</summary>
-    public int GetMinutes(int daysLeft)
-    {
-        if (daysLeft == ExamDay)
-        {
-            return ExamMinutes;
-        }
-
-        // The design round rehearses stage by stage before its exam.
-        if (daysLeft == ExamDay + 1 && progress.Goal.IsDesignRound)
-        {
-            return DesignDays.FullMinutes(Activity.GuidedDesign);
-        }
-
-        if (NeedsWorkedDesign(daysLeft))
-        {
-            return DesignDays.FullMinutes(Activity.ReadDesign);
-        }
-
-        return daysLeft == ExamDay - 1 ? ShortMockMinutes : 0;
-    }
 }

@@ -3,44 +3,30 @@ using System.Collections.Immutable;
 namespace Interview.Practice.Coaching;
 
 /// <summary>A forecast of the study plan, assuming that the learner keeps their current pace.</summary>
-/// <param name="Days">The lists of the days ahead: up to the interview, or a few without a date.</param>
-/// <param name="Omitted">The topics that won't fit before the interview, in order. Empty without a date.</param>
+/// <param name="Days">Today's list, and those ahead: up to the interview, or a month's without a date.</param>
+/// <param name="Omitted">The topics that get no visit before the interview, in order. Empty without a date.</param>
 public sealed record Outlook(ImmutableArray<DayList> Days, ImmutableArray<SyllabusTopic> Omitted)
 {
-    public const int PreviewDays = 4;
-
     private const int DaysWithoutDate = 30;
 
     /// <summary>Simulates the rest of a day and the days after it.</summary>
-    /// <param name="today">The current day's list, with its finished items checked off.</param>
-    /// <param name="progress">The learner's progress, which is advanced in place to the interview date.</param>
-    internal static Outlook Forecast(DayList today, StudyProgress progress, Countdown countdown)
+    internal static Outlook Forecast(CoachedDay today)
     {
-        // The simulation starts topics, so they're listed before it runs.
-        var unstarted = progress.Unstarted.ToList();
-        var days = Simulate(today, progress, countdown).ToImmutableArray();
-        if (countdown.Interview is null)
-        {
-            return new Outlook(days, Omitted: []);
-        }
-
-        var planned = days.Prepend(today)
-            .SelectMany(list => list.Left)
-            .Where(item => item.Activity == Activity.NewTopics)
-            .SelectMany(item => item.Subjects);
-        var omitted = unstarted.ExceptBy(planned, topic => topic.Slug, StringComparer.Ordinal);
-        return new Outlook(days, [.. omitted]);
+        var progress = today.Progress.Copy();
+        ImmutableArray<DayList> days = [.. Simulate(today, progress)];
+        var omitted = progress.Topics.Where(topic => !progress.WasVisited(topic.Slug));
+        return new Outlook(days, today.Countdown.Interview is null ? [] : [.. omitted]);
     }
 
-    internal static IEnumerable<DayList> Simulate(DayList today, StudyProgress progress, Countdown countdown)
+    /// <summary>Lists today and the days after it, and simulates them only as far as they're enumerated.</summary>
+    /// <param name="progress">A copy of the learner's progress, which is advanced in place.</param>
+    internal static IEnumerable<DayList> Simulate(CoachedDay today, StudyProgress progress)
     {
-        var learner = new ExpectedLearner(progress);
-        learner.Do(today);
-        foreach (var day in ListDaysAfter(today.Day, countdown))
+        var learner = new ExpectedLearner(progress, today.Countdown);
+        yield return today.IsEnded ? today.List : learner.Do(today.List, today.Visits);
+        foreach (var day in ListDaysAfter(today.Date, today.Countdown))
         {
-            var list = DayPlanner.Plan(day, progress, countdown);
-            yield return list;
-            learner.Do(list);
+            yield return learner.Do(DayPlanner.Plan(day, progress, today.Countdown), DayVisits.None);
         }
     }
 

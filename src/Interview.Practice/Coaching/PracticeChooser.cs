@@ -44,7 +44,7 @@ public sealed class PracticeChooser(
     {
         var recentTopics = asked.TakeLast(QuestionsBetweenWeakTopics).Select(progress.Syllabus.TopicOf).ToList();
         var weakest = candidates
-            .Where(candidate => Estimates.IsUrgent(candidate.Topic))
+            .Where(candidate => Estimates.GetStanding(candidate.Topic) == TopicStanding.Shaky)
             .Where(candidate => !recentTopics.Contains(candidate.Topic, StringComparer.Ordinal))
             .OrderBy(candidate => Estimates.GetChance(candidate.Topic))
             .ThenBy(candidate => FindSkill(candidate)?.Answers ?? 0)
@@ -86,7 +86,7 @@ public sealed class PracticeChooser(
 
     /// <summary>An answer to an open question isn't part of the estimate, but it starts its topic.</summary>
     private bool IsOnNewTopic(PracticeCandidate candidate) =>
-        Estimates.Classify(candidate.Topic) == TopicStanding.New
+        Estimates.GetStanding(candidate.Topic) == TopicStanding.New
         && !progress.HasDone(StudyActionKind.Said, candidate.Topic);
 
     /// <summary>People learn most when they usually succeed, so questions start one level below the goal.</summary>

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using Interview.Practice.Explain;
-
 namespace Interview.Practice.Coaching;
 
 /// <summary>A learner's dated answers, other actions, and knowledge gaps.</summary>
@@ -13,26 +10,26 @@ public sealed record StudyHistory(
     /// <summary>The result of earlier answers, all from before today. Null if there are none.</summary>
     public StudyProgress? Checkpoint { get; init; }
 
-    /// <summary>The takes of Explain, oldest first.</summary>
-    public IReadOnlyList<PastTake> Takes { get; init; } = [];
+    /// <summary>Today's visits to topics.</summary>
+    public DayVisits Visits { get; init; } = DayVisits.None;
 
     /// <summary>When the learner began today's list, which is fixed from then on. Null if they haven't.</summary>
     public DateTimeOffset? StartedAt { get; init; }
-
-    /// <summary>The shorter day that the learner has chosen for today, or null.</summary>
-    public LessTime? LessTime { get; init; }
 }
 
-/// <summary>A first try at a question.</summary>
-/// <param name="Question">The question's id.</param>
+/// <summary>A first try at a question, or a decision in a situation.</summary>
+/// <param name="Question">The question's ID, or the situation's <see cref="SyllabusSituation.Id"/>.</param>
 /// <param name="IsRight">Whether it was right.</param>
 public readonly record struct DayAnswer(DateOnly Day, string Question, bool IsRight)
 {
     /// <summary>When it was given, which identifies the stored attempt.</summary>
     public DateTimeOffset At { get; init; }
 
-    /// <summary>The topic of a mock's drill, which isn't a question of the bank. Null for any other answer.</summary>
-    public string? DrillTopic { get; init; }
+    /// <summary>The topic of a decision, or of a mock's drill. Null for any other answer.</summary>
+    public string? Topic { get; init; }
+
+    /// <summary>Whether it's a decision in a situation of Explain.</summary>
+    public bool IsDecision { get; init; }
 
     public bool IsInExam { get; init; }
 
@@ -41,11 +38,8 @@ public readonly record struct DayAnswer(DateOnly Day, string Question, bool IsRi
 
     public bool IsInTest => IsInQuiz || IsInExam;
 
-    /// <summary>Whether it's a miss in a quiz or an exam, which the daily list starts with.</summary>
-    public bool IsTestMiss => !IsRight && IsInTest;
-
-    /// <summary>Whether it came before the learner made their plan, so that the first list can build on it.</summary>
-    public bool IsBeforePlan { get; init; }
+    /// <summary>Whether it was given outside a quiz, an exam, or a mock.</summary>
+    public bool IsPractice => !IsInTest && (Topic is null || IsDecision);
 
     /// <summary>Whether it was given while cramming, where only a new question counts.</summary>
     public bool IsCrammed { get; init; }
@@ -109,9 +103,6 @@ public enum StudyActionKind
     /// <summary>Solved a coding exercise.</summary>
     Coded,
 
-    /// <summary>Passed or failed a take of Explain that counts.</summary>
-    Interviewed,
-
     /// <summary>Said "I know this" about a topic.</summary>
     Skipped,
 
@@ -123,12 +114,6 @@ public enum StudyActionKind
 
     /// <summary>Finished a topic's step Break it.</summary>
     Broke,
-
-    /// <summary>Said a topic's line from memory.</summary>
-    Recalled,
-
-    /// <summary>Tried to, and missed it.</summary>
-    Forgot,
 }
 
 /// <summary>A gap that a mock or a real interview found. It stays on the daily list until it's closed.</summary>
@@ -171,12 +156,4 @@ public enum GapKind
 
     /// <summary>A weak stage of a timed design: say it once more.</summary>
     Stage,
-}
-
-/// <summary>Less time than usual, for one day.</summary>
-/// <param name="Minutes">The time that's left.</param>
-/// <param name="DoneBefore">The keys of the finished items and lessons, which don't count against the time.</param>
-public sealed record LessTime(int Minutes, ImmutableArray<string> DoneBefore)
-{
-    public static ImmutableArray<int> Offered { get; } = [20, 45];
 }

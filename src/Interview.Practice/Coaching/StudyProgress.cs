@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using Interview.Practice.Estimates;
-using Interview.Practice.Explain;
 
 namespace Interview.Practice.Coaching;
 
@@ -17,7 +15,7 @@ public sealed class StudyProgress(Syllabus syllabus, Goal goal)
     private Dictionary<string, Mistake> _mistakes = [with(StringComparer.Ordinal)];
     private Dictionary<(StudyActionKind, string), DateOnly> _lastActionDates = [];
     private Dictionary<(GapKind, string), StudyGap> _gaps = [];
-    private Dictionary<string, ImmutableList<PastTake>> _takes = [with(StringComparer.Ordinal)];
+    private Dictionary<string, DateOnly> _repeatedOn = [with(StringComparer.Ordinal)];
     private HashSet<string> _missedQuestions = [with(StringComparer.Ordinal)];
     private SortedSet<DateOnly> _studiedOn = [];
 
@@ -31,10 +29,13 @@ public sealed class StudyProgress(Syllabus syllabus, Goal goal)
 
     public DateOnly? LastExamOn { get; private set; }
 
+    /// <summary>How many of the latest answers were wrong. A quiz, an exam, or a mock ends the count.</summary>
+    public int MissesInARow { get; private set; }
+
     /// <summary>The answers on each topic that has an estimate.</summary>
     public IReadOnlyDictionary<string, TopicAnswers> Answers => _answers;
 
-    /// <summary>The schedule of each topic and own question that was answered.</summary>
+    /// <summary>What FSRS knows about each topic and own question that was answered.</summary>
     public IReadOnlyDictionary<string, Card> Cards => _cards;
 
     /// <summary>The day of each question's latest answer.</summary>
@@ -70,10 +71,12 @@ public sealed class StudyProgress(Syllabus syllabus, Goal goal)
         .Concat(AnsweredOutsideSyllabus)
         .Where(topic => !IsExcluded(topic));
 
-    /// <summary>The topics that are still to be learned, in order. Other rounds' hard topics are left out.</summary>
-    public IEnumerable<SyllabusTopic> Unstarted => Topics
-        .Where(topic => !HasLearned(topic))
-        .Where(topic => topic.IsRequired || IsWithinReach(topic));
+    /// <summary>The topics of the round or the preset, and those that they build on, in teaching order.</summary>
+    public IEnumerable<SyllabusTopic> PlanTopics =>
+        Topics.Reverse().SkipWhile(topic => !topic.IsRequired).Reverse();
+
+    /// <summary>The plan's topics that haven't had their first visit, in teaching order.</summary>
+    public IEnumerable<SyllabusTopic> Unvisited => PlanTopics.Where(topic => !WasVisited(topic.Slug));
 
     private IEnumerable<string> AnsweredOutsideSyllabus => _answers.Select(pair => pair.Key)
         .Where(topic => syllabus.FindTopic(topic) is null)
@@ -100,12 +103,13 @@ public sealed class StudyProgress(Syllabus syllabus, Goal goal)
         _lastActionDates = [with(_lastActionDates)],
         _gaps = [with(_gaps)],
         _mistakes = new(_mistakes, StringComparer.Ordinal),
-        _takes = new(_takes, StringComparer.Ordinal),
+        _repeatedOn = new(_repeatedOn, StringComparer.Ordinal),
         _missedQuestions = new(_missedQuestions, StringComparer.Ordinal),
         _studiedOn = [.. _studiedOn],
         Pace = Pace.Copy(),
         Estimates = Estimates.Copy(),
         LastExamOn = LastExamOn,
+        MissesInARow = MissesInARow,
     };
 
     internal void Apply(StudyHistory history, Predicate<DateOnly> days)
@@ -120,11 +124,6 @@ public sealed class StudyProgress(Syllabus syllabus, Goal goal)
             Apply(action);
         }
 
-        foreach (var take in history.Takes.Where(take => days(take.Day)))
-        {
-            Apply(take);
-        }
-
         foreach (var gap in history.Gaps.Where(gap => days(gap.Day)).OrderBy(gap => gap.Day))
         {
             Apply(gap);
@@ -134,25 +133,41 @@ public sealed class StudyProgress(Syllabus syllabus, Goal goal)
     public void Apply(DayAnswer answer)
     {
         var familiarity = GetFamiliarity(answer);
-        ApplyToEstimates(answer);
-        if (syllabus.TopicOf(answer.Question) is not { } subject)
+        RecordSeen(answer);
+        if (syllabus.FindTopicSlug(answer) is not { } subject)
         {
             return;
         }
 
+        // Cramming, and the warm-up before an interview, repeat questions without changing anything.
+        var isIgnored = familiarity == Familiarity.SeenToday || (answer.IsCrammed && familiarity != Familiarity.New);
+
+        // The learner's own questions have no topic to estimate.
+        if (!isIgnored && subject != answer.Question)
+        {
+            Estimates.Record(answer.Day, subject, answer.IsRight, GetGuessChance(answer), familiarity);
+            _answers[subject] = TopicAnswers.After(_answers.GetValueOrDefault(subject), answer, familiarity);
+        }
+
         if (!answer.IsCrammed)
         {
+            MissesInARow = answer is { IsRight: false, IsPractice: true } ? MissesInARow + 1 : 0;
             Schedule(subject, answer, familiarity);
         }
     }
 
-    /// <summary>Counts an answer for its topic, without changing the review schedule or the days studied.</summary>
-    internal void ApplyToEstimates(DayAnswer answer)
+    /// <summary>Gets the word that pages show for a topic.</summary>
+    public TopicStanding GetStanding(string topic) => Estimates.GetStanding(topic);
+
+    private void RecordSeen(DayAnswer answer)
     {
-        var familiarity = GetFamiliarity(answer);
+        if (_seenOn.GetValueOrDefault(answer.Question) >= answer.Day)
+        {
+            _repeatedOn[answer.Question] = answer.Day;
+        }
+
         _seenOn[answer.Question] = answer.Day;
         _variantSeenOn[(answer.Question, answer.Variant)] = answer.Day;
-
         if (answer.IsRight)
         {
             _missedQuestions.Remove(answer.Question);
@@ -161,26 +176,9 @@ public sealed class StudyProgress(Syllabus syllabus, Goal goal)
         {
             _missedQuestions.Add(answer.Question);
         }
-
-        // The learner's own questions have no topic to estimate.
-        var topic = syllabus.FindTopicSlug(answer);
-        if (topic is null || topic == answer.Question)
-        {
-            return;
-        }
-
-        // Cramming, and the warm-up before an interview, repeat questions without bringing them back as reviews.
-        var isCrammedRepeat = answer.IsCrammed && familiarity != Familiarity.New;
-        if (familiarity == Familiarity.SeenToday || isCrammedRepeat)
-        {
-            return;
-        }
-
-        Estimates.Record(answer.Day, topic, answer.IsRight, GetGuessChance(answer), familiarity);
-        _answers[topic] = TopicAnswers.After(_answers.GetValueOrDefault(topic), answer, familiarity);
     }
 
-    internal void Apply(StudyAction action)
+    public void Apply(StudyAction action)
     {
         var lastDoneOn = FindActionDate(action.Kind, action.Subject);
         if (lastDoneOn is null || lastDoneOn <= action.Day)
@@ -190,18 +188,6 @@ public sealed class StudyProgress(Syllabus syllabus, Goal goal)
 
         RecordStudyDay(action.Day);
     }
-
-    internal void Apply(PastTake take)
-    {
-        _takes[take.Topic] = _takes.GetValueOrDefault(take.Topic, []).Add(take);
-        if (take.IsDecided)
-        {
-            Apply(new StudyAction(take.Day, StudyActionKind.Interviewed, take.Topic));
-        }
-    }
-
-    /// <summary>Lists a topic's takes, oldest first.</summary>
-    public IReadOnlyList<PastTake> ListTakes(string topic) => _takes.GetValueOrDefault(topic, []);
 
     internal void Apply(StudyGap gap) => _gaps[(gap.Kind, gap.Subject)] = gap;
 
@@ -217,17 +203,12 @@ public sealed class StudyProgress(Syllabus syllabus, Goal goal)
     /// <summary>Whether a question's latest answer was wrong.</summary>
     internal bool IsMistake(string question) => _missedQuestions.Contains(question);
 
-    /// <summary>Finds one of a topic's questions whose latest answer was wrong, the oldest first.</summary>
-    internal string? FindOpenMistake(string topic) =>
-        syllabus.FindTopic(topic)?.StepQuestions.Where(IsMistake).MinBy(question => _seenOn[question]);
+    /// <summary>Whether a question was answered more than once on a day.</summary>
+    internal bool WasRepeated(string question, DateOnly day) => _repeatedOn.GetValueOrDefault(question) >= day;
 
-    /// <summary>Whether the learner has turned down an answered topic's guide since their last answer on it.</summary>
-    internal bool HasDeclinedReading(string topic)
-    {
-        var answeredOn = _answers[topic].Last.Day;
-        return FindActionDate(StudyActionKind.Closed, topic) >= answeredOn
-            || FindActionDate(StudyActionKind.Skipped, topic) >= answeredOn;
-    }
+    /// <summary>Whether a topic has had its first visit, or the learner has said that it needs none.</summary>
+    internal bool WasVisited(string topic) =>
+        _answers.GetValueOrDefault(topic) is { WasVisited: true } || IsWaived(topic);
 
     internal bool HoldsMisconception(string name) => _mistakes.GetValueOrDefault(name) is { AvoidedOn: null };
 
@@ -250,13 +231,6 @@ public sealed class StudyProgress(Syllabus syllabus, Goal goal)
     private bool IsWaived(string topic) =>
         HasDone(StudyActionKind.Skipped, topic) || HasDone(StudyActionKind.Closed, topic);
 
-    /// <summary>A missing take brings no lesson back, because the day has its own item for takes.</summary>
-    private bool HasLearned(SyllabusTopic topic) =>
-        IsWaived(topic.Slug) || (HasDone(StudyActionKind.Read, topic.Slug) && this.HasFinishedAnswer(topic));
-
-    private bool IsWithinReach(SyllabusTopic topic) =>
-        topic.Questions.Any(question => question.Level <= goal.Level + 1);
-
     private Familiarity GetFamiliarity(DayAnswer answer)
     {
         if (!_variantSeenOn.TryGetValue((answer.Question, answer.Variant), out var day))
@@ -264,7 +238,15 @@ public sealed class StudyProgress(Syllabus syllabus, Goal goal)
             return Familiarity.New;
         }
 
-        return day < answer.Day ? Familiarity.SeenEarlier : Familiarity.SeenToday;
+        if (day >= answer.Day)
+        {
+            return Familiarity.SeenToday;
+        }
+
+        var questions = syllabus.FindTopic(syllabus.FindTopicSlug(answer) ?? "")?.Questions ?? [];
+        return questions.All(question => _seenOn.ContainsKey(question.Id))
+            ? Familiarity.SeenEarlierWithNoneNew
+            : Familiarity.SeenEarlier;
     }
 
     private void Schedule(string subject, DayAnswer answer, Familiarity familiarity)

@@ -17,7 +17,7 @@ public sealed record Syllabus(
     /// <summary>The slugs of the lookups that the round needs, in order.</summary>
     public ImmutableArray<string> Lookups { get; init; } = [];
 
-    public string? FindTopicSlug(DayAnswer answer) => answer.DrillTopic ?? TopicOf(answer.Question);
+    public string? FindTopicSlug(DayAnswer answer) => answer.Topic ?? TopicOf(answer.Question);
 
     internal SyllabusTopic? FindTopic(string slug) => TopicsBySlug.GetValueOrDefault(slug);
 
@@ -39,7 +39,7 @@ public enum TopicPriority
     /// <summary>Even the shortest plan starts with it.</summary>
     Basic,
 
-    /// <summary>It takes the place of second takes if time is short.</summary>
+    /// <summary>The main quiz asks about it, so it comes before the rest of the round.</summary>
     Essential,
 
     InRound,
@@ -57,7 +57,7 @@ public sealed record SyllabusTopic(string Slug, TopicPriority Priority, Immutabl
 
     public bool IsEssential => Priority <= TopicPriority.Essential || IsInPreset;
 
-    /// <summary>Whether the plan makes time for it before any review.</summary>
+    /// <summary>Whether the plan gives it a first visit before any spare time.</summary>
     public bool IsRequired => IsInRound || IsInPreset;
 
     /// <summary>The slugs of the topics that it builds on.</summary>
@@ -66,14 +66,11 @@ public sealed record SyllabusTopic(string Slug, TopicPriority Priority, Immutabl
     /// <summary>Whether it has the step Break it.</summary>
     public bool HasChallenge { get; init; }
 
-    /// <summary>Whether a review can ask for its line from memory.</summary>
-    public bool HasCue { get; init; }
-
     /// <summary>The IDs of its questions, in the order in which the step Answer asks them.</summary>
     public ImmutableArray<string> StepQuestions { get; init; } = [.. Questions.Select(question => question.Id)];
 
-    /// <summary>The IDs of its situations in Explain, if it has any.</summary>
-    public ImmutableArray<string> Situations { get; init; } = [];
+    /// <summary>Its situations in Explain, in the order of asking.</summary>
+    public ImmutableArray<SyllabusSituation> Situations { get; init; } = [];
 
     /// <summary>A topic is asked even if all of its questions are above the learner's level.</summary>
     private int EasiestLevel => Questions.Min(question => question.Level);
@@ -86,6 +83,11 @@ public sealed record SyllabusTopic(string Slug, TopicPriority Priority, Immutabl
         .ThenByDescending(question => question.Quizzes)
         .ThenBy(question => Math.Abs(question.Level - level));
 }
+
+/// <summary>A situation that asks for a decision.</summary>
+/// <param name="Id">What its decisions are recorded as. For a question of the bank, that's the question's ID.</param>
+/// <param name="HasRun">Whether a run judges it, so that a decision that breaks can be fixed.</param>
+public sealed record SyllabusSituation(string Id, bool HasRun);
 
 /// <summary>A question on a topic.</summary>
 /// <param name="Level">How hard it is, from 1 to 5.</param>

@@ -5,5 +5,8 @@ internal enum Familiarity
 {
     New,
     SeenEarlier,
+
+    /// <summary>It was seen on an earlier day, and its topic has no new question left.</summary>
+    SeenEarlierWithNoneNew,
     SeenToday,
 }

@@ -3,11 +3,15 @@ namespace Interview.Practice.Estimates;
 /// <summary>How well a learner knows a topic. After the first, a later member is better.</summary>
 public enum TopicStanding
 {
-    /// <summary>The topic has no answer and no take.</summary>
+    /// <summary>The topic has no answer.</summary>
     New,
+
+    /// <summary>Its last answer was wrong.</summary>
     Shaky,
 
-    /// <summary>Nothing speaks against the topic, but it takes more to be solid.</summary>
+    /// <summary>Its last answer was right, but it takes more to be solid.</summary>
     Started,
+
+    /// <summary>It has three right answers from at least two days, and a good chance. It lasts until a miss.</summary>
     Solid,
 }

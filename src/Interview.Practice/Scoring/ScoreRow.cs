@@ -20,7 +20,7 @@ public sealed record ScoreRow(ScoreKind Kind, string Id, DateOnly Day, DateTimeO
     /// <summary>The score to show. It's empty for something solved, and for a mock that people graded.</summary>
     public Score Score => Answered with { Total = Answered.Total + Unanswered };
 
-    /// <summary>What the learner says that they said in a solo mock or a take. It's never added to the score.</summary>
+    /// <summary>What the learner says that they said in a solo mock or a take. Only downloads show it.</summary>
     public Score OwnAccount { get; init; }
 
     /// <summary>How many of the first tries were at questions that the learner had seen before.</summary>
@@ -29,14 +29,11 @@ public sealed record ScoreRow(ScoreKind Kind, string Id, DateOnly Day, DateTimeO
     /// <summary>The correct first tries at new questions. Only these count toward a goal.</summary>
     public int CorrectOnNew { get; init; }
 
-    /// <summary>Whether the learner had seen most of a quiz, exam, or mock before, or a take was practice.</summary>
+    /// <summary>Whether the learner had seen most of a quiz, exam, or mock before, or a take was a repeat.</summary>
     public bool IsRetake { get; init; }
 
     /// <summary>Whether it's still running, or was stopped or abandoned with questions left.</summary>
     public bool IsUnfinished { get; init; }
-
-    /// <summary>Whether it's a take that didn't pass.</summary>
-    public bool IsFailed { get; init; }
 
     /// <summary>Whether a take's first decision held, or null if it has none.</summary>
     public bool? Held { get; init; }
@@ -74,7 +71,6 @@ public sealed record ScoreRow(ScoreKind Kind, string Id, DateOnly Day, DateTimeO
         return new ScoreRow(ScoreKind.Explain, Id: "", takes[0].Day, takes[0].At)
         {
             Answered = Score.Of(counted.Select(take => take.Held).OfType<bool>()),
-            OwnAccount = Score.Sum(counted.Select(take => take.OwnAccount)),
         };
     }
 

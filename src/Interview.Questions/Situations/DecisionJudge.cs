@@ -37,6 +37,10 @@ public static class DecisionJudge
         };
     }
 
+    /// <summary>Computes the share of all possible decisions that work, which runs every one of them.</summary>
+    public static double ComputeGuessChance(DecisionPrompt prompt) =>
+        prompt.ListCombinations().Average(options => Judge(prompt, options).Holds ? 1 : 0);
+
     /// <summary>Finds the decision that holds with the fewest changes to a tried one, or returns null.</summary>
     /// <param name="tried">The learner's latest options, or none.</param>
     public static Decision? FindSolution(DecisionPrompt prompt, ImmutableArray<int> tried) => prompt.ListCombinations()

@@ -45,7 +45,7 @@ internal sealed class ScenarioPromptReader(Fields prompt, FaultList faults)
         {
             faults.Add(
                 prompt.LineOf("controls"),
-                "The round has no controls, or too many.",
+                "The situation has no controls, or too many.",
                 $"Write 1 to {MaxControls}, with at most {MaxCombinations} combinations.");
         }
 

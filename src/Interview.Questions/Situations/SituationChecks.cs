@@ -13,25 +13,29 @@ internal sealed class SituationChecks(FaultList faults)
     {
         var faults = new FaultList(read.Path);
         var checks = new SituationChecks(faults);
-        var earlier = new List<string>();
+        var holding = new Dictionary<string, List<string>>(StringComparer.Ordinal);
         foreach (var (script, line) in (read.Situations?.Scripts ?? []).Zip(read.Lines))
         {
-            if (script.Harder is null)
+            if (script.First.Scenario is null)
             {
                 continue;
             }
 
-            var answers = checks.ListAnswers(script.First, $"The take \"{script.Id}\"", line);
-            var harder = checks.ListAnswers(script.Harder, $"The harder round of \"{script.Id}\"", line);
-            if (answers.Intersect(harder.Concat(earlier), StringComparer.Ordinal).FirstOrDefault() is { } repeated)
+            // A harder situation is compared with its own take, and a take with the other take.
+            var own = holding.Keys.FirstOrDefault(id => id + SituationsReader.HarderSuffix == script.Id);
+            var earlier = own is null ? holding.Values.SelectMany(other => other) : holding[own];
+            var name = own is null ? $"The take \"{script.Id}\"" : $"The harder situation of \"{own}\"";
+            var answers = checks.ListAnswers(script.First, name, line);
+            if (answers.Intersect(earlier, StringComparer.Ordinal).FirstOrDefault() is { } repeated)
             {
                 faults.Add(
                     line,
-                    $"\"{repeated}\" holds in \"{script.Id}\", and also in its harder round or the other take.",
+                    $"\"{repeated}\" holds in \"{own ?? script.Id}\", "
+                        + "and also in its harder situation or the other take.",
                     "Change a requirement, so that remembering an answer doesn't help.");
             }
 
-            earlier.AddRange(answers);
+            holding[script.Id] = answers;
         }
 
         return faults.ToImmutableArray();

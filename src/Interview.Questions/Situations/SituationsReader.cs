@@ -6,6 +6,9 @@ namespace Interview.Questions.Situations;
 /// <summary>Reads a topic's file in <c>situations/</c>. Nothing runs.</summary>
 internal sealed class SituationsReader(string topic, FaultList faults, ContentFiles<ReadQuestion> questions)
 {
+    /// <summary>What's added to a take's ID to name its harder situation.</summary>
+    public const string HarderSuffix = "-harder";
+
     private const int TakeCount = 2;
     private const int MinPoints = 3;
     private const int MaxPoints = 4;
@@ -20,12 +23,13 @@ internal sealed class SituationsReader(string topic, FaultList faults, ContentFi
         }
 
         var fields = new Fields(map, file.Faults, ["points", "say", "takes"]);
-        var scripts = new SituationsReader(topic, file.Faults, questions).ReadScripts(fields);
-        var situations = file.Faults.IsEmpty ? new TopicSituations(topic, scripts) : null;
-        return new ReadSituations(file.Path, situations, [.. fields.Maps("takes").Select(take => take.Line)]);
+        var read = new SituationsReader(topic, file.Faults, questions).ReadScripts(fields);
+        var situations = file.Faults.IsEmpty ? new TopicSituations(topic, [.. read.Select(take => take.Script)]) : null;
+        return new ReadSituations(file.Path, situations, [.. read.Select(take => take.Line)]);
     }
 
-    private ImmutableArray<TakeScript> ReadScripts(Fields fields)
+    /// <summary>Reads the takes, followed by their harder situations, which are for later visits.</summary>
+    private List<(TakeScript Script, int Line)> ReadScripts(Fields fields)
     {
         ImmutableArray<string> points = [.. fields.Texts("points").Select(point => point.Value)];
         if (points.Length is < MinPoints or > MaxPoints)
@@ -38,9 +42,13 @@ internal sealed class SituationsReader(string topic, FaultList faults, ContentFi
 
         var line = fields.Text("say");
         var takes = fields.Maps("takes");
-        var scripts = takes.Select(take => ReadScript(take, points, line)).OfType<TakeScript>().ToImmutableArray();
-        var idCount = scripts.DistinctBy(script => script.Id, StringComparer.Ordinal).Count();
-        if (takes.Length != TakeCount || idCount != scripts.Length)
+        var scripts = takes
+            .SelectMany(take => ReadTake(take, points, line).Index(), (take, script) => (script, take.Line))
+            .OrderBy(take => take.script.Index)
+            .Select(take => (Script: take.script.Item, take.Line))
+            .ToList();
+        var idCount = scripts.DistinctBy(take => take.Script.Id, StringComparer.Ordinal).Count();
+        if (takes.Length != TakeCount || idCount != scripts.Count)
         {
             faults.Add(fields.LineOf("takes"), "The topic doesn't have two different takes.", "Write exactly two.");
         }
@@ -48,38 +56,40 @@ internal sealed class SituationsReader(string topic, FaultList faults, ContentFi
         return scripts;
     }
 
-    private TakeScript? ReadScript(YamlMap take, ImmutableArray<string> points, string line)
+    private TakeScript[] ReadTake(YamlMap take, ImmutableArray<string> points, string line)
     {
         if (HasKey(take, "question"))
         {
-            var id = new Fields(take, faults, ["question"]).Text("question");
-            var prompt = ChoicePromptReader.FromQuestion(questions.Find(id)?.Question, topic);
-            if (prompt is null)
+            var reference = new Fields(take, faults, ["question", "answer"]);
+            var id = reference.Text("question");
+            if (ChoicePromptReader.FromQuestion(questions.Find(id)?.Question, topic) is not { } prompt)
             {
                 faults.Add(take.Line, $"\"{id}\" isn't a fixed single-choice question on this topic.", "Name one.");
-                return null;
+                return [];
             }
 
-            return new TakeScript(id, prompt, Harder: null, points, line);
+            return [Create(id, prompt, reference)];
         }
 
         if (HasKey(take, "options"))
         {
-            var choice = new Fields(take, faults, ["id", .. ChoicePromptReader.Keys]);
-            return new TakeScript(ReadId(choice), ChoicePromptReader.Read(choice, faults), Harder: null, points, line);
+            var choice = new Fields(take, faults, ["id", "answer", .. ChoicePromptReader.Keys]);
+            return [Create(ReadId(choice), ChoicePromptReader.Read(choice, faults), choice)];
         }
 
-        var fields = new Fields(take, faults, ["id", "harder", .. ScenarioPromptReader.Keys]);
-        var first = new ScenarioPromptReader(fields, faults).Read(inherited: null);
-        if (fields.Map("harder") is not { } harder)
+        var fields = new Fields(take, faults, ["id", "answer", "harder", .. ScenarioPromptReader.Keys]);
+        var first = Create(ReadId(fields), new ScenarioPromptReader(fields, faults).Read(inherited: null), fields);
+        if (fields.Map("harder") is not { } map)
         {
-            fields.ReportMissing("harder");
-            return null;
+            return [first];
         }
 
-        var second = new ScenarioPromptReader(new Fields(harder, faults, ScenarioPromptReader.Keys), faults)
-            .Read(first);
-        return new TakeScript(ReadId(fields), first, second, points, line);
+        var harder = new Fields(map, faults, ["answer", .. ScenarioPromptReader.Keys]);
+        var later = new ScenarioPromptReader(harder, faults).Read(first.First);
+        return [first, Create(first.Id + HarderSuffix, later, harder)];
+
+        TakeScript Create(string id, DecisionPrompt prompt, Fields keys) =>
+            new(id, prompt, points, line) { Answer = keys.OptionalText("answer") };
     }
 
     private static bool HasKey(YamlMap map, string key) => map.Entries.Any(entry => entry.Key == key);
@@ -98,5 +108,5 @@ internal sealed class SituationsReader(string topic, FaultList faults, ContentFi
 
 /// <summary>The result of parsing a topic's situations.</summary>
 /// <param name="Situations">Null if the file has errors.</param>
-/// <param name="Lines">The line on which each take starts.</param>
+/// <param name="Lines">The line on which the take of each situation starts.</param>
 internal sealed record ReadSituations(string Path, TopicSituations? Situations, ImmutableArray<int> Lines);

@@ -5,7 +5,7 @@ namespace Interview.Questions.Steps;
 
 /// <summary>What a topic's first three steps ask, from <c>steps/&lt;subject&gt;/&lt;topic&gt;.yaml</c>.</summary>
 /// <param name="Line">The sentence that Read ends with, without quotation marks.</param>
-/// <param name="Cue">The question that a review asks, which the line answers.</param>
+/// <param name="Cue">The question that the line answers.</param>
 /// <param name="Questions">The IDs of the questions that Read and Break it prepare for, in the order of asking.</param>
 /// <param name="Break">Null for a topic without a scenario.</param>
 public sealed record TopicSteps(string Line, string Cue, ImmutableArray<string> Questions, BreakChallenge? Break);

@@ -149,7 +149,7 @@ public sealed record QuestionList(
         var status = query.Status switch
         {
             QuestionStatus.New => " you haven't tried",
-            QuestionStatus.Due => " to review",
+            QuestionStatus.Due => " back today",
             QuestionStatus.Missed => " you got wrong",
             QuestionStatus.Solved => " you answered correctly",
             QuestionStatus.SelfChecked => " you checked yourself",

@@ -30,7 +30,7 @@ internal static class QuestionStatuses
     {
         QuestionStatus.Solved => "Correct",
         QuestionStatus.Missed => "Mistake",
-        QuestionStatus.Due => "To review",
+        QuestionStatus.Due => "Back today",
         QuestionStatus.SelfChecked => "Self-checked",
         _ => $"{status}",
     };

@@ -78,14 +78,14 @@ public sealed partial class QuestionStep(QuestionBank bank, AnswerLog log, TimeP
     {
         get
         {
-            // A review doesn't name its topic, which could give the answer away.
             var topic = bank.FindTopic(Question.Topic);
-            var subject = topic?.Subject.Title ?? "Your questions";
+            var title = topic?.Title ?? "Your questions";
             return _step switch
             {
-                null => subject,
-                { IsReview: true } => $"Review · {subject}",
-                _ => $"Answer · {topic?.Title}",
+                null => topic?.Subject.Title ?? title,
+                { IsSecondTry: true } => $"{title} · Once more, without a score",
+                { IsInVisit: true } => title,
+                _ => $"Answer · {title}",
             };
         }
     }
@@ -112,15 +112,13 @@ public sealed partial class QuestionStep(QuestionBank bank, AnswerLog log, TimeP
     {
         if (!IsInList)
         {
-            _step = Topic == Question.Topic
-                ? new TodayStep(IsReview: false, IsDone: false)
-                : await Today.FindStep(Path);
+            _step = Topic == Question.Topic ? new TodayStep(IsDone: false) : await Today.FindStep(Path);
         }
 
         var state = await Learner.GetState();
         _asksConfidence = state is { Settings.AsksConfidence: true };
         // The day can ask again what was answered before its plan was made.
-        var isStillAsked = Topic != Question.Topic && _step is { IsDone: false };
+        var isStillAsked = Topic != Question.Topic && _step is { IsDone: false, IsInVisit: false };
         if (state is { HasAnswers: true } && !isStillAsked)
         {
             _answered = await FindAnswer(state.User);
@@ -129,8 +127,8 @@ public sealed partial class QuestionStep(QuestionBank bank, AnswerLog log, TimeP
         var ownList = OwnQuestions.IsOwn(Question.Id) ? "?kept=mine" : $"?topic={Question.Topic}";
         var query = Lists.Parse(List ?? ownList);
 
-        // Building a list is slow, and a question by itself shows Next only after an answer.
-        if (IsInList || _answered is not null || HttpMethods.IsPost(Context.Request.Method))
+        // Building a list is slow. A step has its own Next, and a question by itself has one only after an answer.
+        if (IsInList || (_step is null && (_answered is not null || HttpMethods.IsPost(Context.Request.Method))))
         {
             _later = (await Lists.Load(query)).ListAfter(Question.Id);
         }

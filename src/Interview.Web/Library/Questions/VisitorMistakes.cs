@@ -6,11 +6,10 @@ using Interview.Web.Shared.Visitors;
 
 namespace Interview.Web.Library.Questions;
 
-/// <summary>The visitor's mistakes: the questions whose latest answer is wrong. Every page counts these.</summary>
+/// <summary>The visitor's mistakes: the questions whose latest answer is wrong.</summary>
 internal sealed class VisitorMistakes(
     QuestionBank bank, VisitorProgress progress, CurrentLearner learner, OwnQuestions ownQuestions)
 {
-    /// <summary>The mistakes in the order of their list. Exercises come last, because Next doesn't ask them.</summary>
     public Task<IReadOnlyList<Question>> All => field ??= Load();
 
     private async Task<IReadOnlyList<Question>> Load()
@@ -26,6 +25,6 @@ internal sealed class VisitorMistakes(
             : [];
         var missed = bank.Questions.Concat(own)
             .Where(question => QuestionStatuses.Get(skills.GetValueOrDefault(question.Id)) == QuestionStatus.Missed);
-        return [.. QuestionList.Sort(missed, question => question, bank).OrderBy(question => question is CodeQuestion)];
+        return [.. missed];
     }
 }

@@ -8,11 +8,11 @@ internal static class SearchableTools
     public static ImmutableArray<SearchEntry> All { get; } =
     [
         Create("Exam", "/quiz/exam", "New questions for your interview, timed.", "take an exam", "practice test"),
-        Create("Practice", "/practice", "Questions by subject, and your reviews.", "flashcards"),
+        Create("Practice", "/practice", "Questions by subject, and your mistakes.", "flashcards"),
         Create("Quizzes", "/practice#quizzes", "A quiz on each topic.", "quiz"),
         Create("Study plan", "/plans", "A daily plan up to your interview.", "make a plan"),
         Create("Progress", "/progress", "All of your scores, and your shaky topics.", "scores", "history"),
-        Create("Interview day", "/interview-day", "A last review before your interview.", "cheat sheet"),
+        Create("Interview day", "/interview-day", "One page to read before your interview.", "cheat sheet"),
         Create("Mock interviews and drills", "/mock", "Rehearse a design interview, or take its scenario drills."),
         Create("Find a partner", "/partners", "Rehearse with another person."),
         Create("Coding exercises", "/code", "Write concurrent Python, timed or not.", "find the bug", "timed exercise"),

@@ -111,8 +111,6 @@ internal static class AppFeatures
 
     private static void MapStudy(this IEndpointRouteBuilder routes)
     {
-        routes.MapGet("/practice/due", IResult () => new RazorComponentResult<DueReviewsBadge>());
-        routes.MapToday();
         routes.MapDebriefPreview();
         routes.MapOfflineAnswers();
         routes.MapPlanCalendar();

@@ -25,7 +25,7 @@ internal sealed record ExportedScore(string Day, string Kind, string Title, int?
             return new(day, $"{row.Kind}", text.GetTitle(row), row.Score.Correct, row.Score.Total, note);
         }
 
-        // A take has two results, and its verdict alone wouldn't say whether it passed.
+        // A take's verdict alone wouldn't say whether it was a repeat.
         var result = string.Join(", ", [ScoreText.FormatResult(row), .. row.Kind == ScoreKind.Explain ? remarks : []]);
         return new(day, $"{row.Kind}", text.GetTitle(row), Correct: null, Total: null, result);
     }

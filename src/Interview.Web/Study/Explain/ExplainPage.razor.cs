@@ -17,32 +17,32 @@ namespace Interview.Web.Study.Explain;
 /// <summary>Shows a take, and handles its buttons. Each is stored before the next screen is shown.</summary>
 public sealed partial class ExplainPage(QuestionBank bank, Takes takes, VisitorAccounts visitors)
 {
-    private const int PhaseCount = (int)TakePhase.Result + 1;
-
     private TakeView? _view;
-
-    /// <summary>Its place in today's plan, or else among its topic's steps.</summary>
-    private string? _place;
 
     [Parameter] public required string SubjectSlug { get; set; }
     [Parameter] public required string Name { get; set; }
     [SupplyParameterFromQuery(Name = "take")] private string? TakeQuery { get; set; }
+    /// <summary>With <c>fix</c>, a run that broke is shown with its lesson and its controls.</summary>
+    [SupplyParameterFromQuery] private string? Step { get; set; }
+
     [CascadingParameter] private HttpContext Context { get; set; } = null!;
     [Inject] private TakeLoader Loader { get; set; } = null!;
     [Inject] private DayReader Days { get; set; } = null!;
     [Inject] private VisitorDay VisitorDay { get; set; } = null!;
-    [Inject] private VisitorTopics Topics { get; set; } = null!;
+    [Inject] private TopicCatalog Catalog { get; set; } = null!;
 
     private string Topic => $"{SubjectSlug}/{Name}";
 
     private Guid? TakeId => Guid.TryParse(TakeQuery, out var id) ? id : null;
 
+    private bool IsFix => Step == ExplainUrls.FixStep && _view is { HasRun: true, Take.Phase: TakePhase.Broke };
+
     private Type Screen => _view!.Take.Phase switch
     {
-        TakePhase.Answer => typeof(AnswerAloudScreen),
-        TakePhase.Check => typeof(PointsScreen),
-        TakePhase.Result => typeof(TakeResultScreen),
-        _ => typeof(DecisionScreen),
+        TakePhase.Decide => typeof(DecisionScreen),
+        TakePhase.Broke => IsFix ? typeof(FixScreen) : typeof(BrokeScreen),
+        TakePhase.Pushback => typeof(PushbackScreen),
+        _ => typeof(CompareScreen),
     };
 
     protected override async Task OnInitializedAsync()
@@ -52,26 +52,19 @@ public sealed partial class ExplainPage(QuestionBank bank, Takes takes, VisitorA
             return;
         }
 
-        var day = await VisitorDay.Day;
-        if (await Loader.Load(Topic, day, TakeId) is { } take)
+        if (await Loader.Load(Topic, await VisitorDay.Day, TakeId) is { } take)
         {
-            await Show(take, day);
+            await Show(take);
         }
     }
 
-    private async Task Show(Take take, DailyPlan? day)
+    private async Task Show(Take take)
     {
-        var summary = await VisitorDay.Summary;
-        var item = summary.FindByPath(ExplainUrls.Get(Topic));
-        _view = new TakeView(take, bank.FindTopic(Topic), day) { DayItem = item };
-        if (item is not null)
+        var question = DecisionAnswers.IsQuestion(take.Script.Id) ? bank.Find(take.Script.Id) : null;
+        _view = new TakeView(take, Catalog.Find(Topic), question)
         {
-            _place = $"{summary.GetNumber(item, ExplainUrls.Get(Topic))} of {summary.Counts.Sum()}";
-        }
-        else if ((await Topics.Paths).GetValueOrDefault(Topic) is { Steps.Count: var count })
-        {
-            _place = $"Step {count} of {count}";
-        }
+            IsInDay = await VisitorDay.FindVisits(ExplainUrls.Get(Topic)) is not null,
+        };
     }
 
     private async Task<Result<NextPage>> Execute(StepCommand command)
@@ -79,7 +72,8 @@ public sealed partial class ExplainPage(QuestionBank bank, Takes takes, VisitorA
         var user = await Context.EnsureVisitor(visitors);
 
         // If another request is stored first, such as a model's reply, the command is tried on the newer take.
-        while (await Days.Load(user) is { } day && await Loader.Load(Topic, day, TakeId) is { } take)
+        while (await Days.Load(user) is { } day
+            && await Loader.Load(Topic, day, TakeId, command.Version) is { } take)
         {
             var handler = CreateHandler(take, command);
             var after = handler.Handle();
@@ -90,7 +84,7 @@ public sealed partial class ExplainPage(QuestionBank bank, Takes takes, VisitorA
 
             if (handler.Refusal is { } reason)
             {
-                await Show(take, day);
+                await Show(take);
                 return reason == StepRefusal.Stale && command.Text.Length > 0
                     ? new Refusal.Invalid("That wasn't saved, because the page was out of date.")
                     : (Refusal)new MockRefusal.StepRefused(reason);
@@ -102,15 +96,15 @@ public sealed partial class ExplainPage(QuestionBank bank, Takes takes, VisitorA
             }
         }
 
-        return new Refusal.NotFound { Message = "That take doesn't exist, or belongs to another browser." };
+        return new Refusal.NotFound { Message = "That decision doesn't exist, or belongs to another browser." };
     }
 
-    /// <summary>Adds the options that were chosen in the controls of the take's current decision.</summary>
+    /// <summary>Adds the options that were chosen in the controls of the take's decision.</summary>
     private TakeHandler CreateHandler(Take take, StepCommand command)
     {
-        var options = take.Current?.Prompt.Controls
+        var options = take.Script.First.Controls
             .Select((_, index) => FormText.ParseInt(Context.Request.Form[ControlField.GetName(index)]));
-        return new TakeHandler(take, options is null ? command : command with { Options = [.. options.OfType<int>()] });
+        return new TakeHandler(take, command with { Options = [.. options.OfType<int>()] });
     }
 
     /// <summary>Whether the take already has what the form says, as it does after a second click.</summary>

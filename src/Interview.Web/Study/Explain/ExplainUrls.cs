@@ -5,6 +5,8 @@ namespace Interview.Web.Study.Explain;
 /// <summary>The URLs of Explain.</summary>
 internal static class ExplainUrls
 {
+    public const string FixStep = "fix";
+
     /// <summary>The page that continues a topic's unfinished take, or starts its next one.</summary>
     public static string Get(string topic) => $"/explain/{topic}";
 
@@ -13,6 +15,9 @@ internal static class ExplainUrls
 
     /// <summary>The page of a take, which has no ID until its first step is stored.</summary>
     public static string Get(Take take) => take.Id is { } id ? Get(take.Topic, id) : Get(take.Topic);
+
+    /// <summary>The page on which the learner fixes a take's run that broke.</summary>
+    public static string GetFixUrl(Take take) => $"{Get(take)}&step={FixStep}";
 
     public static string GetReplyUrl(Take take) => $"{Get(take.Topic)}/reply?take={take.Id}";
 

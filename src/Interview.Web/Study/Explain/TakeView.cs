@@ -1,20 +1,44 @@
 using Interview.Mocks.Explain;
 using Interview.Questions;
-using Interview.Web.Library.Topics;
-using Interview.Web.Study.Today;
+using Interview.Questions.Situations;
+using Interview.Web.Library.Answering;
+using Interview.Web.Study.Topics;
 
 namespace Interview.Web.Study.Explain;
 
 /// <summary>What the screens of a take share.</summary>
-/// <param name="Topic">Null if the bank has lost the take's topic.</param>
-/// <param name="Day">Null for a visitor who has saved nothing.</param>
-internal sealed record TakeView(Take Take, Topic? Topic, DailyPlan? Day)
+/// <param name="Outline">Null if the bank has lost the take's topic.</param>
+/// <param name="Question">The bank's question that the situation is, if any.</param>
+internal sealed record TakeView(Take Take, TopicOutline? Outline, Question? Question)
 {
-    public string Title => Topic?.Title ?? Take.Topic;
+    /// <summary>Whether it's the step of the day's open visit.</summary>
+    public bool IsInDay { get; init; }
 
-    /// <summary>The item of today's plan that has this topic to explain, if any.</summary>
-    public DaySummaryItem? DayItem { get; init; }
+    public string Title => Outline?.Topic.Title ?? Take.Topic;
 
-    /// <summary>Where the learner leaves to.</summary>
-    public string ExitUrl => DayItem is not null || Topic is null ? "/" : TopicUrls.Get(Topic.Slug);
+    public DecisionPrompt Prompt => Take.Script.First;
+
+    public bool HasRun => Prompt.Scenario is not null;
+
+    /// <summary>Identifies the learner's spoken answer, so that its recording is offered only with it.</summary>
+    public string RecordingKey => FormattableString.Invariant($"{Take.Topic} {Take.Number}");
+
+    /// <summary>
+    /// The bank's question with the learner's choice, as the bank's own page has it. It's null unless that page shows a
+    /// picture, and the option is still the same.
+    /// </summary>
+    public QuestionCardState? CreateCard()
+    {
+        if (Question is null || Take.Decision is not { } decision)
+        {
+            return null;
+        }
+
+        var item = QuestionCardState.CreateItem(Question);
+        var chosen = Prompt.Controls[0].Options[decision.Options[0]].Label.Plain;
+        var response = OptionPositions.ListOptions(item).Select(option => option.Response)
+            .FirstOrDefault(option => Question.Describe(option).Plain == chosen);
+        var card = response is null ? null : QuestionCardState.ForReview(item.WithTry(response, default));
+        return card is { HasRuns: true } or { HasDrawing: true } && card.Item.IsCorrect == decision.Holds ? card : null;
+    }
 }

@@ -43,7 +43,7 @@ internal sealed record CheatSheet(
             .ToImmutableArray();
         var gaps = day.Coached.Gaps.Where(gap => gap.Kind != GapKind.Redo)
             .Select(gap => (gap.Subject, Title: words.GetTitle(day, gap)));
-        var weak = day.Coached.UrgentTopics.Select(topic => (Subject: topic, Title: words.GetTopicTitle(day, topic)));
+        var weak = day.Coached.ShakyTopics.Select(topic => (Subject: topic, Title: words.GetTopicTitle(day, topic)));
         var open = gaps.Union(weak).Take(MaxMistakes - mistakes.Length)
             .Select(entry => (entry.Title, guides.GetValueOrDefault(entry.Subject)?.Summary ?? ""));
         return new CheatSheet(talkingPoints, mistakes, [.. open]);

@@ -28,12 +28,26 @@ internal static class OfflineQuestions
     public static void MapOfflineAnswers(this IEndpointRouteBuilder routes) =>
         routes.MapPut($"{Url}/answers/{{id:guid}}", SaveAnswer);
 
+    /// <summary>Lists one question for each of today's next topics, as far as its minutes go.</summary>
+    public static List<string> ListPlanned(DailyPlan? day)
+    {
+        if (day?.List[Activity.Topics] is not { IsDone: false } topics)
+        {
+            return [];
+        }
+
+        var coached = day.Coached;
+        var count = (int)Math.Ceiling(topics.Minutes * (1 - topics.Progress) / coached.Progress.Pace.QuestionMinutes);
+        var questions = coached.Queue.List().Select(next => coached.Planner.Steps.FindQuestion(next.Subject));
+        return [.. questions.OfType<string>().Take(Math.Min(count, MaxQuestions))];
+    }
+
     /// <summary>
-    /// Chooses the remaining questions on today's plan, then other topics. The omitted kinds need a server.
+    /// Chooses the questions for today's topics, then for other topics. The omitted kinds need a server.
     /// </summary>
     public static IEnumerable<Question> Choose(DailyPlan? day, BankSyllabus syllabus, QuestionBank bank)
     {
-        var listed = day?.List.Left.SelectMany(item => item.ToAnswer).ToList() ?? [];
+        var listed = ListPlanned(day);
         var topics = day?.Coached.Progress.Topics ?? syllabus.WithOwnQuestions([]).Topics;
         var level = day?.Goal.Level ?? DefaultLevel;
 
@@ -62,7 +76,6 @@ internal static class OfflineQuestions
         OwnQuestions own,
         PracticeCards cards,
         OfflineSnapshots snapshots,
-        SavedItemStore savedItems,
         VisitorAccounts visitors,
         HttpContext context)
     {
@@ -83,11 +96,6 @@ internal static class OfflineQuestions
         var text = OptionPositions.ToSubmission(question, PracticeOrder.Compute(question), shown);
         var previousTry = Guid.TryParse(answer.PreviousTry, out var parsed) ? parsed : (Guid?)null;
         var user = await context.EnsureVisitor(visitors);
-        if (answer.HasReadGuide)
-        {
-            await savedItems.MarkRead(user, [StepMarks.FindItem(StudyActionKind.Read, question.Topic)!]);
-        }
-
         var result = await cards.AnswerOffline(
             user,
             question,
@@ -120,9 +128,6 @@ internal sealed record OfflineAnswer(
     public int Hints { get; init; }
 
     public bool IsRevealed { get; init; }
-
-    /// <summary>Whether the topic's guide was read offline first.</summary>
-    public bool HasReadGuide { get; init; }
 
     [JsonPropertyName("certainty")]
     public Confidence? Confidence { get; init; }

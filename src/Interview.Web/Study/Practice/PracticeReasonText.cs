@@ -13,7 +13,7 @@ internal static class PracticeReasonText
         Reason.NewTopic next => $"A new topic: {GetTopicTitle(next.Topic, bank)}.",
         Reason.NewQuestion => "New to you.",
         Reason.LongAgo past =>
-            $"Nothing is new or needs a review. You last saw this one {TimeText.FormatAgo(now - past.LastAt)}.",
+            $"Nothing is new or back today. You last saw this one {TimeText.FormatAgo(now - past.LastAt)}.",
     };
 
     private static string GetTopicTitle(string topic, QuestionBank bank) => bank.FindTopic(topic)?.Title ?? topic;

@@ -117,7 +117,7 @@ internal sealed class QuestionPicker(
 
         var matching = await ListMatching(user, options, day, NoSession);
         var available = matching.Count(question =>
-            options.Wish != Wish.OnlyDue || day.Reviews.Contains(question.Id, StringComparer.Ordinal));
+            options.Wish != Wish.OnlyDue || day.DueQuestions.Contains(question.Id, StringComparer.Ordinal));
         return await practice.Start(user, options.LimitTo(available), asksConfidence, first);
     }
 
@@ -182,7 +182,7 @@ internal sealed class QuestionPicker(
         if (options.Wish != Wish.Cram && FindDueReview(day, asked, matching) is { } review)
         {
             var topic = bank.FindTopic(review.Topic)?.Title ?? "one of your own questions";
-            return await CreateChosenQuestion(user, review, $"A review: {topic}.");
+            return await CreateChosenQuestion(user, review, $"Back today: {topic}.");
         }
 
         return await ChooseOther(user, day, options, asked, matching);
@@ -190,7 +190,7 @@ internal sealed class QuestionPicker(
 
     private static Question? FindDueReview(DailyPlan day, IReadOnlyList<string> asked, List<Question> matching)
     {
-        foreach (var id in day.Reviews.Except(asked, StringComparer.Ordinal))
+        foreach (var id in day.DueQuestions.Except(asked, StringComparer.Ordinal))
         {
             if (matching.Find(question => question.Id == id) is { } review)
             {
@@ -256,14 +256,14 @@ internal sealed class QuestionPicker(
         var unseen = matching.FindAll(question => !question.IsBackground && !skills.ContainsKey(question.Id));
         if (day.Plan is not null)
         {
-            var todaysTopics = day.List[Activity.NewTopics]?.Subjects ?? [];
-            var priorityTopics = day.Coached.UrgentTopics.Concat(todaysTopics).ToList();
+            var todaysTopics = day.Coached.Visits.All.Select(visit => visit.Subject);
+            var priorityTopics = day.Coached.ShakyTopics.Concat(todaysTopics).ToList();
             var started = day.Coached.StartedTopics;
             yield return unseen.Where(question => priorityTopics.Contains(question.Topic, StringComparer.Ordinal));
             yield return unseen.Where(question => started.Contains(question.Topic, StringComparer.Ordinal));
         }
 
-        var roundOrWeak = day.Coached.Progress.ExamTopics.Concat(day.Coached.UrgentTopics).ToList();
+        var roundOrWeak = day.Coached.Progress.ExamTopics.Concat(day.Coached.ShakyTopics).ToList();
         yield return unseen.Where(question => roundOrWeak.Contains(question.Topic, StringComparer.Ordinal));
         yield return matching;
     }
@@ -281,7 +281,7 @@ internal sealed class QuestionPicker(
     private async Task<List<Question>> ListMatching(Guid user, PracticeOptions options, DailyPlan day, Guid session)
     {
         var learner = day.Learner;
-        var due = day.Reviews;
+        var due = day.DueQuestions;
         var maxLevel = DifficultyLevels.GetMax(learner.Settings.Level);
         var openInOtherSessions = await practice.ListOpenElsewhere(user, session);
         var questions = await ListQuestions(user);

@@ -40,7 +40,7 @@ internal sealed class ScoreChart
         foreach (var (index, day) in days.Index())
         {
             var startsMonth = index == 0 || days[index - 1].Date.Month != day.Date.Month;
-            AddDay([.. day.Bars.SelectMany(bar => CreateBars(day.Date, bar))], FormatDay(day.Date, startsMonth));
+            AddDay([.. day.Bars.Select(bar => CreateBar(day.Date, bar))], FormatDay(day.Date, startsMonth));
         }
 
         if (_hasFewDays && !report.Scores.Rows.Any(row => row.Kind == ScoreKind.Exam))
@@ -62,12 +62,11 @@ internal sealed class ScoreChart
 
     private double Gap => _hasFewDays ? FewDaysGap : DayGap;
 
-    /// <summary>Returns null without a bar, or if the only one is the headline, which has its goals to show.</summary>
+    /// <summary>Returns null without a bar.</summary>
     public static ScoreChart? Create(ProgressReport report)
     {
         var days = report.Scores.Days.Where(day => day.Bars.Any()).Take(MaxDays).Reverse().ToList();
-        var minBars = report.Latest is null || report.HasTakes ? 1 : 2;
-        return days.Sum(day => day.Bars.Count()) < minBars ? null : new ScoreChart(report, days);
+        return days.Count == 0 ? null : new ScoreChart(report, days);
     }
 
     /// <summary>Formats a position as a percentage of the chart's width, with the bars centered in it.</summary>
@@ -95,18 +94,6 @@ internal sealed class ScoreChart
         }
 
         Days.Add(((start + _end) / 2, label.Name, label.Month));
-    }
-
-    /// <summary>A solo mock has a second bar, so that a silent one doesn't look like a good interview.</summary>
-    private IEnumerable<ChartBar> CreateBars(DateOnly date, ScoreBar bar)
-    {
-        var first = CreateBar(date, bar);
-        yield return first;
-        if (bar.Test?.OwnAccount is { Total: > 0 } own)
-        {
-            var description = $"By your own account, you said {ScoreText.Format(own)}";
-            yield return first with { Style = "own", Score = own, Description = description, Name = "Said" };
-        }
     }
 
     private ChartBar CreateBar(DateOnly date, ScoreBar bar)

@@ -12,7 +12,7 @@ internal sealed record ScoreGroup(string Slug, string Label, string? Verb, Immut
     [
         new("tests", "Quizzes, exams, mocks", "taken", [ScoreKind.Quiz, ScoreKind.Exam, ScoreKind.Mock]),
         new("questions", "Questions", Verb: null, [ScoreKind.Questions]),
-        new("explain", "Decisions that held", Verb: null, [ScoreKind.Explain]),
+        new("explain", "Decisions that worked", Verb: null, [ScoreKind.Explain]),
         new("challenges", "Scenarios", "solved", [ScoreKind.Challenge]),
         new("code", "Exercises", "solved", [ScoreKind.Code]),
     ];

@@ -54,7 +54,7 @@ internal sealed partial class ReviewEmailSender(
             return;
         }
 
-        var due = (await summaries.GetSummary(reminder.User, cancel)).Reviews;
+        var due = (await summaries.GetSummary(reminder.User, cancel)).DueQuestions.Count;
         if (due == 0)
         {
             return;

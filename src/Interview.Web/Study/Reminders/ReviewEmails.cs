@@ -15,12 +15,12 @@ internal sealed class ReviewEmails(LiveContent content, SiteUrl site, Unsubscrib
     public async Task<Email?> Build(Reminder reminder, CancellationToken cancel)
     {
         var summary = await content.Current.GetRequiredService<DayCache>().GetSummary(reminder.User, cancel);
-        return summary.Reviews == 0 ? null : CreateEmail(reminder, summary.Reviews);
+        return summary.DueQuestions.IsEmpty ? null : CreateEmail(reminder, summary.DueQuestions.Count);
     }
 
     private Email CreateEmail(Reminder reminder, int due)
     {
-        var subject = $"You have {Numbers.Pluralize(due, "review")} today";
+        var subject = $"{Numbers.Pluralize(due, "topic")} {(due == 1 ? "is" : "are")} back today";
         var todayUrl = new Uri(site.Address!, "/");
         var unsubscribeUrl = new Uri(site.Address!, unsubscribe.GetUrl(reminder.User));
         return new Email(
@@ -38,7 +38,7 @@ internal sealed class ReviewEmails(LiveContent content, SiteUrl site, Unsubscrib
             """,
             Unsubscribe: new Uri(unsubscribeUrl + UnsubscribeEndpoints.OneClickSuffix))
         {
-            Links = [new("Start reviewing", $"{todayUrl}"), new("Turn off these emails", $"{unsubscribeUrl}")],
+            Links = [new("Start today's plan", $"{todayUrl}"), new("Turn off these emails", $"{unsubscribeUrl}")],
         };
     }
 }

@@ -1,3 +1,5 @@
+using Interview.Data;
+using Interview.Web.Shared.Forms;
 using Interview.Data.Sessions;
 using Interview.Practice.Coaching;
 using Interview.Web.Study.Today;
@@ -25,6 +27,10 @@ public sealed partial class TopicsToStudy
 
     [CascadingParameter] private DailyPlan? Day { get; set; }
 
+    [SupplyParameterFromForm(FormName = "missed-topics", Name = "change")] private string? Chosen { get; set; }
+
+    [Inject] private PlanLogWriter Log { get; set; } = null!;
+
     private Session Session => Result.Session;
 
     private bool IsRemoved => _inPlan.Count == 0 && _removedFromPlan.Count > 0;
@@ -48,7 +54,21 @@ public sealed partial class TopicsToStudy
 
         var closedTopics = Day.History.Deeds.Where(action => action.Kind == StudyActionKind.Closed)
             .Select(action => action.Subject);
-        _inPlan = [.. Day.Coached.TestMisses.Intersect(_missed, StringComparer.Ordinal)];
+        _inPlan = [.. Day.Coached.Queue.Missed.Intersect(_missed, StringComparer.Ordinal)];
         _removedFromPlan = [.. closedTopics.Intersect(_missed, StringComparer.Ordinal)];
+    }
+
+    private async Task<Result<NextPage>> Change()
+    {
+        if (Day is not null && Chosen == "close")
+        {
+            await Log.RecordActivity(Day, StudyActionKind.Closed, _inPlan);
+        }
+        else if (Day is not null)
+        {
+            await Log.Undo(Day, StudyActionKind.Closed, _removedFromPlan);
+        }
+
+        return NextPage.Same;
     }
 }

@@ -38,7 +38,7 @@ internal sealed class ScoreReader(
         [
             .. challenges,
             .. await mocks.ListRows(day.User, dayOf, cancel),
-            .. day.History.Takes.Select(CreateRow),
+            .. day.Takes.Select(CreateRow),
             .. shortMocks.Where(mock => !mock.Answers.IsEmpty).Select(mock => CreateRow(mock, dayOf)),
         ]);
     }
@@ -72,13 +72,18 @@ internal sealed class ScoreReader(
         new(ScoreKind.Explain, ExplainUrls.Get(take.Topic, take.Id), take.Day, take.At)
         {
             Title = bank.FindTopic(take.Topic)?.Title ?? take.Topic,
-            Note = TakeText.FormatVerdict(take),
+            Note = FormatVerdict(take),
             OwnAccount = take.Said is { } said ? new Score(said, take.Points) : default,
             Held = take.Held,
-            IsFailed = take.IsPassed == false,
             IsRetake = !take.Counts,
-            IsUnfinished = !take.IsFinished,
         };
+
+    private static string FormatVerdict(PastTake take) => take.Held switch
+    {
+        null => "Not decided",
+        true => take.WasRun ? "It worked" : "Correct",
+        false => take.WasRun ? "It broke" : "Wrong",
+    };
 
     /// <summary>A short mock's scores are in its day's other rows. This one only leads to its words.</summary>
     private ScoreRow CreateRow(ShortMock interview, Func<DateTimeOffset, DateOnly> dayOf)

@@ -45,6 +45,7 @@ internal sealed class ScoreText(QuestionBank bank, DailyPlan day)
     {
         ScoreKind.Challenge => "Scenario",
         ScoreKind.Code => "Exercise",
+        ScoreKind.Explain => "Decisions",
         _ => $"{kind}",
     };
 
@@ -71,14 +72,9 @@ internal sealed class ScoreText(QuestionBank bank, DailyPlan day)
             yield return note;
         }
 
-        if (row.IsFailed)
-        {
-            yield return "Not passed";
-        }
-
         if (row.IsRetake)
         {
-            yield return row.Kind == ScoreKind.Explain ? "Practice" : "Retake";
+            yield return row.Kind == ScoreKind.Explain ? "Repeat" : "Retake";
         }
 
         if (row.IsUnfinished)

@@ -7,6 +7,8 @@ using Interview.Questions;
 using Interview.Questions.Kinds.Code;
 using Interview.Questions.Kinds.Drills;
 using Interview.Questions.Kinds.Open;
+using Interview.Questions.Situations;
+using Interview.Web.Study.Explain;
 using Interview.Web.Study.Quizzes;
 using Interview.Web.Study.Topics;
 
@@ -111,12 +113,14 @@ internal sealed class BankSyllabus(QuestionBank bank, TopicCatalog catalog)
                {
                    Prerequisites = rank?.Prerequisites ?? [],
                    HasChallenge = outline.Steps?.Break is not null,
-                   HasCue = outline.Steps is not null,
                    StepQuestions = [.. outline.StepQuestions],
-                   Situations = [.. (bank.FindSituations(slug)?.Scripts ?? []).Select(script => script.Id)],
+                   Situations = [.. outline.Situations.Select(script => ToSituation(slug, script))],
                },
         ];
     }
+
+    private static SyllabusSituation ToSituation(string topic, TakeScript script) =>
+        new(DecisionAnswers.GetId(topic, script.Id), HasRun: script.First.Scenario is not null);
 
     private TopicPriority GetPriority(string slug, RankedTopic? rank, RoundKind round)
     {

@@ -25,21 +25,20 @@ internal sealed class CoachProjection(QuestionBank bank, SpokenQuestions spoken,
     /// <param name="user">The learner.</param>
     /// <param name="empty">Their summary before any answer.</param>
     /// <param name="start">The learner's initial progress, before any answers.</param>
-    /// <param name="planMadeAt">When they made their plan.</param>
     /// <param name="own">Their own questions.</param>
-    /// <param name="drills">Their first tries at the drills of mocks, oldest first.</param>
+    /// <param name="others">Their decisions, and their first tries at the drills of mocks, oldest first.</param>
     public async Task<(AnswerSummary Summary, StudyHistory History, ScoreList Scores)> Read(
         Guid user,
         AnswerSummary empty,
         StudyProgress start,
-        DateTimeOffset? planMadeAt,
         IEnumerable<Question> own,
-        IReadOnlyList<DayAnswer> drills,
+        IReadOnlyList<DayAnswer> others,
         CancellationToken cancel)
     {
         // Deleting a mock takes its drills out of the checkpoint.
         var today = empty.GetDay(time.GetUtcNow());
-        var inputs = (empty.Inputs, planMadeAt, GetInputs(start, own, today), drills.Count(drill => drill.Day < today));
+        var drillCount = others.Count(answer => !answer.IsDecision && answer.Day < today);
+        var inputs = (empty.Inputs, GetInputs(start, own, today), drillCount);
         var initial = new State(empty, start, [], ScoreList.Empty);
         var (earlier, latest) = await _projection.Read(user, inputs, initial, Apply, cancel);
         var recent = latest.Answers;
@@ -64,27 +63,27 @@ internal sealed class CoachProjection(QuestionBank bank, SpokenQuestions spoken,
         }
 
         List<DayAnswer> ListReviews(IEnumerable<PastAnswer> answers, DateTimeOffset after, DateTimeOffset until) =>
-            Merge(answers.Select(Convert), drills.Where(drill => drill.At > after && drill.At <= until));
+            Merge(answers.Select(Convert), others.Where(other => other.At > after && other.At <= until));
 
         IEnumerable<DayAnswer> ListActivities(IEnumerable<PastAnswer> answers) =>
             answers.Where(IsActivity).Select(Convert);
 
-        DayAnswer Convert(PastAnswer answer) => ToDayAnswer(answer, empty.GetDay(answer.At), planMadeAt);
+        DayAnswer Convert(PastAnswer answer) => ToDayAnswer(answer, empty.GetDay(answer.At));
     }
 
-    /// <summary>An estimate depends on the order of its answers, so each drill goes where it belongs.</summary>
-    private static List<DayAnswer> Merge(IEnumerable<DayAnswer> answers, IEnumerable<DayAnswer> drills)
+    /// <summary>An estimate depends on the order of its answers, so each one goes where it belongs.</summary>
+    private static List<DayAnswer> Merge(IEnumerable<DayAnswer> answers, IEnumerable<DayAnswer> others)
     {
         var merged = answers.ToList();
-        foreach (var drill in drills)
+        foreach (var other in others)
         {
-            merged.Insert(merged.FindLastIndex(answer => answer.At <= drill.At) + 1, drill);
+            merged.Insert(merged.FindLastIndex(answer => answer.At <= other.At) + 1, other);
         }
 
         return merged;
     }
 
-    private DayAnswer ToDayAnswer(PastAnswer answer, DateOnly day, DateTimeOffset? planMadeAt)
+    private DayAnswer ToDayAnswer(PastAnswer answer, DateOnly day)
     {
         var question = bank.Find(answer.Question);
         return new DayAnswer(day, answer.Question, answer.WasKnown)
@@ -92,7 +91,6 @@ internal sealed class CoachProjection(QuestionBank bank, SpokenQuestions spoken,
             At = answer.At,
             IsInExam = answer.IsInExam,
             IsInQuiz = answer.Quiz is { } slug && bank.FindQuiz(slug) is not null,
-            IsBeforePlan = answer.At < planMadeAt,
             IsCrammed = !answer.MovesSchedule,
             Variant = question?.Family?.IndexOf(answer.Seed) ?? 0,
             GuessChance = question is null ? null : QuestionKinds.Get(question).ComputeGuessChance(question),

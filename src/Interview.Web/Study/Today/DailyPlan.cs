@@ -3,6 +3,7 @@ using Interview.Data.Learning;
 using Interview.Data.Plans;
 using Interview.Mocks.Sessions;
 using Interview.Practice.Coaching;
+using Interview.Practice.Explain;
 using Interview.Practice.Scoring;
 using Interview.Questions;
 using Interview.Web.Study.Scores;
@@ -26,6 +27,9 @@ internal sealed class DailyPlan
 
     public required ImmutableArray<Question> Own { get; init; }
 
+    /// <summary>The takes of Explain, oldest first.</summary>
+    public required IReadOnlyList<PastTake> Takes { get; init; }
+
     public required Syllabus Syllabus { get; init; }
 
     public required Goal Goal { get; init; }
@@ -45,7 +49,13 @@ internal sealed class DailyPlan
 
     public DayList List => Coached.List;
 
-    public DateOnly Date => List.Day;
+    public DateOnly Date => Coached.Date;
+
+    /// <summary>Whether today had something to do, and all of it is done.</summary>
+    public bool IsDone => !List.Items.IsEmpty && !List.Left.Any();
+
+    /// <summary>The item to do next, or null if the day is over.</summary>
+    public DayItem? NextItem => Coached.IsEnded || IsPaused ? null : List.Left.FirstOrDefault();
 
     public InterviewLevel Level => Learner.Settings.Level ?? InterviewLevel.Senior;
 
@@ -65,7 +75,7 @@ internal sealed class DailyPlan
         RecentInterview is { } recent && !Log.ListDates<InterviewDebriefed>().Contains(recent);
 
     /// <summary>Today's plan, unless the day is off, and those of the days ahead.</summary>
-    public IEnumerable<DayList> Days => Coached.Outlook.Days.Prepend(List).Where(list => IsStudyDay(list.Day));
+    public IEnumerable<DayList> Days => Coached.Outlook.Days.Where(list => IsStudyDay(list.Day));
 
     /// <summary>Whether there are days to show: up to an interview, or those of a preset without one.</summary>
     public bool HasSchedule => Upcoming.Any() || FollowsPresetWithoutDate;
@@ -75,12 +85,8 @@ internal sealed class DailyPlan
 
     public bool IsPaused => Interview is null && Log.ListDates<ReviewsPaused>().Any();
 
-    /// <summary>Today's reviews, unless they're done, postponed, or paused.</summary>
-    public DayItem? ReviewsLeft =>
-        IsPaused || Coached.IsEnded ? null : List.Left.FirstOrDefault(item => item.Activity == Activity.Reviews);
-
-    /// <summary>The IDs of the questions that are still due today.</summary>
-    public ImmutableArray<string> Reviews => [.. ReviewsLeft?.ToAnswer ?? []];
+    /// <summary>The ID of one question for each topic that comes back today.</summary>
+    public IReadOnlyList<string> DueQuestions => field ??= IsPaused ? [] : [.. Coached.DueQuestions];
 
     private bool FollowsPresetWithoutDate => Plan is { Plan: not DayReader.Slug } && Goal.Interviews.IsEmpty;
 

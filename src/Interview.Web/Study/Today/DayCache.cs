@@ -11,8 +11,7 @@ namespace Interview.Web.Study.Today;
 
 /// <summary>Caches each learner's day, and its summary, which every page needs, until their revision changes.</summary>
 [SuppressMessage("Design", "CA1001", Justification = "The caches hold only memory, and are collected with their bank.")]
-internal sealed class DayCache(
-    QuestionBank bank, DayReader days, DayText words, DayItemUrls urls, LearnerStates states, TimeProvider time)
+internal sealed class DayCache(DayReader days, DayText words, DayItemUrls urls, LearnerStates states, TimeProvider time)
 {
     private const int MaxSummaries = 20_000;
     private const int MaxDays = 200;
@@ -53,15 +52,13 @@ internal sealed class DayCache(
         return await _days.GetOrCreateAsync(key, _ => days.Load(state.User), EntryOptions);
     }
 
-    public DaySummary Summarize(DailyPlan day) => new(
-        [.. day.Reviews],
-        [.. day.List.Items.Where(item => !item.Moves && !day.Coached.IsEnded).Select(item => CreateItem(day, item))])
+    public DaySummary Summarize(DailyPlan day) => new([.. day.DueQuestions], [.. ListItems(day)])
     {
         HasPlan = day.Plan is not null && !day.IsPaused,
-        Reviews = day.ReviewsLeft?.Lessons.Count(lesson => !lesson.IsDone) ?? 0,
-        Topics = bank.Topics
-            .Where(topic => day.Coached.Progress.GetStanding(topic.Slug) != TopicStanding.New)
-            .ToDictionary(topic => topic.Slug, topic => CreateStatus(day, topic.Slug), StringComparer.Ordinal),
+        Topics = day.Coached.Progress.Answers.ToDictionary(
+            topic => topic.Key,
+            topic => new TopicStatus(day.Coached.Progress.GetStanding(topic.Key), topic.Value),
+            StringComparer.Ordinal),
         Round = day.Log.Round,
         SetAside = [.. day.SetAside],
     };
@@ -78,28 +75,8 @@ internal sealed class DayCache(
         return (state.Revision, today, VisitorLocale.TimeZone?.Id);
     }
 
-    private TopicStatus CreateStatus(DailyPlan day, string topic)
-    {
-        var progress = day.Coached.Progress;
-        var situations = bank.FindSituations(topic)?.Scripts.Select(script => script.Id).ToList();
-        var takes = progress.ListTakes(topic);
-        var canBeFinished = takes is [.., { Counts: true, IsPassed: null }];
-        return new TopicStatus(
-            progress.GetStanding(topic),
-            progress.Answers.GetValueOrDefault(topic),
-            progress.ListDecidedTakes(topic).LastOrDefault(),
-            WouldTakeCount: situations is not null
-                && (canBeFinished || new TakeSchedule(situations, takes).NextDay <= day.Date));
-    }
-
-    private DaySummaryItem CreateItem(DailyPlan day, DayItem item) => new(
-        item.Key,
-        words.GetTitle(day, item),
-        DayText.RoundMinutes(item.Minutes),
-        item.IsDone,
-        day.Plan is null ? [] : [.. urls.ListUrlPrefixes(day, item)],
-        [.. urls.ListSteps(day, item)])
-    {
-        IsReview = item.Activity is not (Activity.NewTopics or Activity.Explain),
-    };
+    private IEnumerable<DaySummaryItem> ListItems(DailyPlan day) =>
+        from item in day.Plan is null || day.Coached.IsEnded ? [] : day.List.Items
+        let prefixes = urls.ListUrlPrefixes(day, item)
+        select new DaySummaryItem(item.Key, words.GetTitle(day, item), item.IsDone, [.. prefixes]);
 }

@@ -1,3 +1,6 @@
+using Interview.Data;
+using Interview.Practice.Coaching;
+using Interview.Web.Shared.Forms;
 using Interview.Practice.Scoring;
 using Interview.Questions;
 using Interview.Web.Library.Questions;
@@ -11,14 +14,14 @@ public sealed partial class DayCompleteSummary(QuestionBank bank)
 {
     private ScoreDay _today = null!;
     private PracticeTrend _trend = null!;
-    private bool _hasMistakes;
 
     [CascadingParameter] private DailyPlan Day { get; set; } = null!;
 
     [Inject] private ScoreReader Reader { get; set; } = null!;
+    [Inject] private DayNavigator Navigator { get; set; } = null!;
 
-    [Inject]
-    private VisitorMistakes Mistakes { get; set; } = null!;
+    /// <summary>The next day within a week that has something to do, if any.</summary>
+    private DayList? NextDay => Day.Coached.SimulateNextDays().Take(7).FirstOrDefault(list => !list.Items.IsEmpty);
 
     private ScoreText Text => field ??= new ScoreText(bank, Day);
 
@@ -36,12 +39,11 @@ public sealed partial class DayCompleteSummary(QuestionBank bank)
         var scores = await Reader.Load(Day);
         _today = scores.GetDay(Day.Date);
         _trend = scores.Trend;
-        _hasMistakes = (await Mistakes.All).Count > 0;
     }
 
     private string GetTitle(ScoreRow row)
     {
-        var title = row.IsPractice || row.Kind == ScoreKind.Explain ? $"{row.Kind}" : Text.GetTitle(row);
+        var title = row.IsPractice || row.Kind == ScoreKind.Explain ? ScoreText.GetLabel(row.Kind) : Text.GetTitle(row);
         return string.Join(" · ", ScoreText.ListRemarks(row).Prepend(title));
     }
 
@@ -57,17 +59,8 @@ public sealed partial class DayCompleteSummary(QuestionBank bank)
             return $"Day {Day.Coached.Number} is done";
         }
 
-        return Day.Goal.IsOff(Day.Date) ? "You have today off" : "Nothing to review";
+        return Day.Goal.IsOff(Day.Date) ? "You have today off" : "Nothing comes back today";
     }
 
-    /// <summary>The rest of today's plan comes before anything new.</summary>
-    private string GetKeepGoingAction()
-    {
-        if (Day.Coached.IsEnded && Day.List.Left.Any())
-        {
-            return "/today/end";
-        }
-
-        return Day.History.LessTime is null ? "/today/more" : "/today/less";
-    }
+    private async Task<Result<NextPage>> KeepGoing() => new NextPage(await Navigator.KeepGoing(Day));
 }

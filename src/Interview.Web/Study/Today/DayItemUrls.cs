@@ -1,3 +1,4 @@
+using System.Globalization;
 using Interview.Mocks.Sessions;
 using Interview.Practice.Coaching;
 using Interview.Questions;
@@ -20,11 +21,36 @@ internal sealed class DayItemUrls(QuestionBank bank, SpokenQuestions spoken, Day
     /// <summary>A guided design with fewer minutes gets shorter timers.</summary>
     private const int FullDesignMinutes = 45;
 
-    /// <summary>Gets the page to continue on, or null if it's a mock that has to be started.</summary>
+    /// <summary>Gets the path of the page on which a visit's step is done.</summary>
+    public static string GetPath(Visit visit) => visit.Step!.Kind switch
+    {
+        StepKind.Answer => $"/questions/{visit.Step.Question}",
+        StepKind.Explain => ExplainUrls.Get(visit.Subject),
+        var kind => TopicUrls.GetStep(visit.Subject, kind),
+    };
+
+    /// <summary>Gets the URL of a visit's step. A family of questions has other values every day.</summary>
+    /// <param name="start">When the step began. A second try doesn't show the answer from before that.</param>
+    public string GetUrl(Visit visit, DateOnly day, DateTimeOffset start)
+    {
+        var query = QueryString.Empty;
+        if (visit.Step is { Kind: StepKind.Answer } step && bank.Find(step.Question)?.Family is not null)
+        {
+            query = query.Add("variant", day.DayNumber.ToString(CultureInfo.InvariantCulture));
+        }
+
+        if (visit.Reason == VisitReason.SecondTry)
+        {
+            query = query.Add("since", start.ToUnixTimeMilliseconds().ToString(CultureInfo.InvariantCulture));
+        }
+
+        return GetPath(visit) + query.Value;
+    }
+
+    /// <summary>Gets the page to continue on, or null for the topics, and for a mock that has to be started.</summary>
     public string? FindNextUrl(DailyPlan day, DayItem item) => item.Activity switch
     {
-        Activity.StillOpen => FindGapUrl(item.Gap!) ?? FindNextStepUrl(day, item),
-        Activity.Reviews or Activity.Explain or Activity.NewTopics => FindNextStepUrl(day, item),
+        Activity.StillOpen => FindGapUrl(item.Gap!),
         Activity.Lookup => $"/lookup/{item.Subjects[0]}",
         Activity.Code => QuestionUrls.Get(bank.FindExercise(item.Subjects[0])!),
         Activity.ReadDesign => DesignUrls.GetPageUrl(words.GetDesign(item)),
@@ -34,15 +60,6 @@ internal sealed class DayItemUrls(QuestionBank bank, SpokenQuestions spoken, Day
         _ => null,
     };
 
-    /// <summary>Lists the steps of an item's lessons.</summary>
-    public IEnumerable<DayStep> ListSteps(DailyPlan day, DayItem item) =>
-        from lesson in item.Lessons
-        from step in lesson.Steps
-        select new DayStep(lesson.Subject, step.Kind, GetPath(lesson, step), step.IsDone)
-        {
-            Query = step.Question is null ? "" : GetVariantQuery(day, step.Question),
-        };
-
     /// <summary>Lists the URL prefixes of all of an item's pages.</summary>
     public IEnumerable<string> ListUrlPrefixes(DailyPlan day, DayItem item)
     {
@@ -50,10 +67,6 @@ internal sealed class DayItemUrls(QuestionBank bank, SpokenQuestions spoken, Day
         if (item.Activity == Activity.GuidedDesign)
         {
             prefixes.Add(SpokenQuestions.GetUrl(words.GetDesign(item)));
-        }
-        else if (!item.Lessons.IsEmpty)
-        {
-            prefixes.AddRange(ListSteps(day, item).Select(step => step.Path));
         }
         else if (FindNextUrl(day, item) is { } url)
         {
@@ -68,21 +81,6 @@ internal sealed class DayItemUrls(QuestionBank bank, SpokenQuestions spoken, Day
         return prefixes;
     }
 
-    private static string GetPath(Lesson lesson, LessonStep step) => step.Kind switch
-    {
-        StepKind.Mistake => $"{MistakesUrl}/{lesson.Mistake!.Value.Question}",
-        StepKind.Answer => $"/questions/{step.Question}",
-        StepKind.Explain => ExplainUrls.Get(lesson.Subject),
-        _ => TopicUrls.GetStep(lesson.Subject, step.Kind),
-    };
-
-    /// <summary>A family's review has other values than the last time.</summary>
-    private string GetVariantQuery(DailyPlan day, string question)
-    {
-        var skill = day.Learner.Answers.Skills.GetValueOrDefault(question);
-        return skill is not null && bank.Find(question)?.Family is not null ? $"?variant={skill.Answers}" : "";
-    }
-
     /// <summary>Returns the URL of a design's first stage that the learner hasn't answered aloud.</summary>
     private static string GetNextStageUrl(MockInterview mock, DailyPlan day, bool isShort)
     {
@@ -91,12 +89,17 @@ internal sealed class DayItemUrls(QuestionBank bank, SpokenQuestions spoken, Day
         return SpokenQuestions.GetUrl(mock, unanswered ?? mock.Stages[0], isShort);
     }
 
-    /// <summary>Gets the page of an interview's question or a design's stage. Returns null for other gaps.</summary>
+    /// <summary>Gets the page of a topic, an interview's question, or a design's stage, or null for a redo.</summary>
     private string? FindGapUrl(StudyGap gap)
     {
         if (gap.Kind == GapKind.Asked)
         {
             return $"/questions/{gap.Subject}";
+        }
+
+        if (gap.IsRead)
+        {
+            return TopicUrls.GetStep(gap.Subject, StepKind.Read);
         }
 
         if (spoken.FindStage(gap.Subject) is not { } found)
@@ -107,7 +110,4 @@ internal sealed class DayItemUrls(QuestionBank bank, SpokenQuestions spoken, Day
         var (mock, stage) = found;
         return SpokenQuestions.GetUrl(mock, stage, isShort: true);
     }
-
-    private string? FindNextStepUrl(DailyPlan day, DayItem item) =>
-        ListSteps(day, item).FirstOrDefault(step => !step.IsDone)?.Url;
 }

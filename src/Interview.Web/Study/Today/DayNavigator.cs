@@ -14,6 +14,7 @@ namespace Interview.Web.Study.Today;
 /// <summary>Navigates a day's list: opens its items, and records what "Next" completes.</summary>
 internal sealed class DayNavigator(
     DayItemUrls urls,
+    VisitNavigator visits,
     PlanLogWriter planLog,
     QuestionPicker picker,
     MockSessions mocks,
@@ -36,6 +37,11 @@ internal sealed class DayNavigator(
         }
 
         await planLog.StartDay(day);
+        if (item.Activity == Activity.Topics)
+        {
+            return await visits.Open(day) ?? HomeUrl;
+        }
+
         if (urls.FindNextUrl(day, item) is { } page)
         {
             return page;
@@ -52,30 +58,43 @@ internal sealed class DayNavigator(
         return item.Activity == Activity.TimedDesign ? await OpenMock(day, item) : HomeUrl;
     }
 
-    /// <summary>Returns where "Next" leads from an item's page: its next part, or else the next item.</summary>
-    /// <param name="change">With <c>missed</c>, the page's line was missed. With <c>later</c>, it stays undone.</param>
-    public async Task<string> Advance(DailyPlan day, DayItem item, string? page, string? change)
+    /// <summary>Opens the item with a key, or else the first one that's left.</summary>
+    public Task<string> Open(DailyPlan day, string? key) =>
+        Open(day, day.List.Left.FirstOrDefault(item => item.Key == key) ?? day.NextItem);
+
+    /// <summary>Goes on after the day's end: with what's left of its list, or else with ten more minutes.</summary>
+    public async Task<string> KeepGoing(DailyPlan day)
     {
-        await planLog.StartDay(day);
-        var steps = urls.ListSteps(day, item).SkipWhile(step => step.Path != page).ToList();
-        var current = change == "later" ? null : steps.FirstOrDefault();
-        if (current is { IsDone: false } && LessonStep.FindAction(current.Kind, change == "missed") is { } action)
+        await planLog.SetEnded(day, isEnded: false);
+        return day.List.Left.Any() ? HomeUrl : await visits.Open(day) ?? "/practice";
+    }
+
+    /// <summary>Records what "Next" completes on a page, and returns where it leads.</summary>
+    /// <param name="teachesFirst">Whether the learner wants the lesson instead of the page's situation.</param>
+    public async Task<string> Advance(DailyPlan day, PathString page, bool teachesFirst)
+    {
+        if (day.Coached.Visits.Open is { } visit && DayItemUrls.GetPath(visit) == page.Value)
         {
-            await planLog.RecordActivity(day, action, current.Topic);
-        }
-        else if (item.Activity is Activity.Lookup or Activity.ReadDesign or Activity.DayPage)
-        {
-            await planLog.RecordActivity(
-                day, CompletionChecker.GetActionKind(item.Activity), item.Subjects.FirstOrDefault() ?? "");
+            return await visits.Advance(day, teachesFirst);
         }
 
-        if (steps.Skip(1).FirstOrDefault(step => !step.IsDone) is { } next)
+        var item = day.List.Items
+            .Where(other => urls.ListUrlPrefixes(day, other)
+                .Any(prefix => page.StartsWithSegments(prefix, StringComparison.Ordinal)))
+            .MinBy(other => other.IsDone);
+        if (item is null)
         {
-            return next.Url;
+            // The page was left in another tab, or by an earlier press of this button.
+            return visits.FindUrl(day) ?? HomeUrl;
+        }
+
+        if (item is { Activity: Activity.Lookup or Activity.ReadDesign or Activity.DayPage } or { Gap.IsRead: true })
+        {
+            await planLog.RecordActivity(day, item.Action!.Value, item.Subjects.FirstOrDefault() ?? "");
         }
 
         var later = day.List.Items.SkipWhile(other => other.Key != item.Key).Skip(1);
-        return await Open(day, later.FirstOrDefault(CanBeOpened));
+        return await Open(day, later.FirstOrDefault(other => !other.IsDone));
     }
 
     /// <summary>Starts a session with the given questions. Returns null if there are none.</summary>
@@ -94,8 +113,6 @@ internal sealed class DayNavigator(
         var started = await picker.Start(day.User, options, day.Learner.Settings.AsksConfidence);
         return started is null ? null : $"/quiz/{PracticeSessions.Slug}/{started}";
     }
-
-    public static bool CanBeOpened(DayItem item) => item is { IsDone: false, Moves: false };
 
     /// <summary>Reads the ID of the session in which an item was last started. It's empty if there's none.</summary>
     private static Guid FindStartedSessionId(DailyPlan day, DayItem item)

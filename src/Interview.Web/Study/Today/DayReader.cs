@@ -14,6 +14,7 @@ using Interview.Questions;
 using Interview.Web.Library.Questions;
 using Interview.Web.Library.Speaking;
 using Interview.Web.Shared.Controls;
+using Interview.Web.Study.Explain;
 
 namespace Interview.Web.Study.Today;
 
@@ -29,6 +30,7 @@ internal sealed class DayReader(
     OwnQuestions ownQuestions,
     MockSummaries mocks,
     Takes takes,
+    DecisionAnswers decisions,
     MatchFeedback feedback,
     TimeProvider time)
 {
@@ -62,18 +64,18 @@ internal sealed class DayReader(
         var finished = await LoadFinishedMocks(user, sessions, emptySummary.GetDay, planLog.FindStart(today), cancel);
         var ownSyllabus = syllabus.WithOwnQuestions(own, bank.FindPreset(plan?.Plan), planLog.Round);
         var goal = ReadChoices(plan, planLog, settings).ToGoal(today) with { Schedule = emptySummary.Schedule };
-        var start = new StudyProgress(ownSyllabus, goal);
+        var pastTakes = await takes.ListForUser(user, cancel);
+        var others = finished.Drills.Concat(decisions.List(pastTakes)).OrderBy(answer => answer.At).ToList();
         var (answers, history, scores) =
-            await projection.Read(user, emptySummary, start, planLog.MadeAt, own, finished.Drills, cancel);
+            await projection.Read(user, emptySummary, new StudyProgress(ownSyllabus, goal), own, others, cancel);
         var activities = ListActivities(planLog, finished.Timed, sessions, emptySummary.GetDay);
         var marks = finished.Redos.Concat(await ListReadMarks(user, emptySummary.GetDay, cancel));
         history = history with
         {
             Deeds = [.. history.Deeds, .. activities, .. marks],
             Gaps = [.. ListGaps(planLog, finished.Timed, own), .. finished.Advice.Select(advice => advice.Gap)],
-            Takes = await takes.ListForUser(user, cancel),
+            Visits = planLog.ListVisits(today),
             StartedAt = planLog.FindStart(today),
-            LessTime = planLog.FindReducedTime(today),
         };
         return new DailyPlan
         {
@@ -82,13 +84,14 @@ internal sealed class DayReader(
             Plan = plan,
             Log = planLog,
             Own = own,
+            Takes = pastTakes,
             AnswerScores = scores,
             Timed = finished.Timed,
             Advice = finished.Advice,
             Syllabus = ownSyllabus,
             Goal = goal,
             History = history,
-            Coached = Coach.Plan(ownSyllabus, goal, history, today),
+            Coached = new CoachedDay(ownSyllabus, goal, history, today),
         };
     }
 
@@ -96,7 +99,7 @@ internal sealed class DayReader(
     {
         var today = TimeText.ToStudyDay(time.GetUtcNow());
         var goal = new PlanChoices(DifficultyLevels.GetTarget(null)).ToGoal(today);
-        return Coach.Plan(syllabus.WithOwnQuestions([]), goal, new StudyHistory([], [], []), today);
+        return new CoachedDay(syllabus.WithOwnQuestions([]), goal, new StudyHistory([], [], []), today);
     }
 
     private async Task<ImmutableArray<MockSummary>> ListEndedMocks(Guid user, CancellationToken cancel)
@@ -186,7 +189,7 @@ internal sealed class DayReader(
             new StudyAction(dayOf(review.Log.RedoneAt!.Value), StudyActionKind.Said, $"{review.Session.Id}"));
         return new FinishedMocks([.. timed], [.. advice])
         {
-            Drills = [.. drills.Where(drill => HasGuide(drill.DrillTopic!)).OrderBy(drill => drill.At)],
+            Drills = [.. drills.Where(drill => HasGuide(drill.Topic!)).OrderBy(drill => drill.At)],
             Redos = [.. redos],
         };
 

@@ -1,5 +1,7 @@
+using Interview.Web.Shared.Controls;
 using Interview.Playback.Formatting;
 using Interview.Practice.Coaching;
+using Interview.Practice.Estimates;
 using Interview.Questions;
 using Interview.Questions.Mocks;
 using Interview.Web.Library.Speaking;
@@ -9,9 +11,9 @@ namespace Interview.Web.Study.Today;
 /// <summary>Describes the items on a learner's lists: what to do, and why.</summary>
 internal sealed class DayText(QuestionBank bank, SpokenQuestions spoken)
 {
-    private const int MaxNamedTopics = 3;
     private const int MaxNamedSubjects = 2;
     private const int CommonDesignCount = 10;
+    private const int DaysInWeek = 7;
 
     /// <summary>Rounds to whole minutes, with a minimum of one.</summary>
     public static int RoundMinutes(double minutes) => Math.Max(1, (int)Math.Round(minutes));
@@ -46,12 +48,10 @@ internal sealed class DayText(QuestionBank bank, SpokenQuestions spoken)
 
     public string GetTitle(DailyPlan day, DayItem item) => item.Activity switch
     {
-        Activity.Reviews => $"Review {Numbers.Pluralize(item.Subjects.Length, "topic")}",
         Activity.StillOpen => GetTitle(day, item.Gap!),
-        Activity.NewTopics => $"Learn {Numbers.Pluralize(item.Subjects.Length, "topic")}",
+        Activity.Topics => "Your topics",
         Activity.Lookup => $"Read: {GetLookup(item).Title}",
         Activity.Code => $"Write the code: {bank.FindExercise(item.Subjects[0])!.Title}",
-        Activity.Explain => $"Explain {Numbers.Pluralize(item.Subjects.Length, "topic")}",
         Activity.ReadDesign => $"Read a design: {GetDesignSubject(GetDesign(item))}",
         Activity.GuidedDesign => GetDesign(item).Title,
         Activity.TimedDesign => $"Mock interview: {GetDesignSubject(GetDesign(item))}",
@@ -68,40 +68,57 @@ internal sealed class DayText(QuestionBank bank, SpokenQuestions spoken)
             return GetTitle(day, designOrExam);
         }
 
-        if (list[Activity.NewTopics] is { } topics)
+        if (list[Activity.Topics] is { Subjects.IsEmpty: false } topics)
         {
             return FormatSubjects(topics);
         }
 
         if (list[Activity.DayPage] is not null)
         {
-            return "Final review";
+            return "Your last day";
         }
 
-        if (list[Activity.StillOpen] is not null)
+        if (list[Activity.Topics] is not null)
         {
-            return "What's still open";
+            return "Topics that come back";
         }
 
-        if (list[Activity.Reviews] is not null)
-        {
-            return "Reviews";
-        }
-
-        return list.Items.IsEmpty ? "Nothing to review" : GetTitle(day, list.Items[0]);
+        return list.Items.IsEmpty ? "Nothing to do" : GetTitle(day, list.Items[0]);
     }
 
-    /// <summary>Names a day's two longest items, such as <c>an exam and 12 reviews</c>.</summary>
+    /// <summary>Says why a topic is visited, in a few words.</summary>
+    public static string GetReason(Visit visit) => visit switch
+    {
+        { Reason: VisitReason.Missed } => "You missed it earlier",
+        { Reason: VisitReason.Known } => "You got it right once",
+        { Before: TopicStanding.Shaky } => "You missed it last time",
+        { Before: TopicStanding.Solid } => "Is it still solid?",
+        { Reason: VisitReason.New } => "New to you",
+        _ => "It's back today",
+    };
+
+    /// <summary>Says when a topic comes back, such as <c>Back on Monday</c>.</summary>
+    public static string DescribeReturn(DailyPlan day, string subject)
+    {
+        var date = day.Coached.Progress.FindReturn(subject)?.BackOn;
+        return (date?.DayNumber - day.Date.DayNumber) switch
+        {
+            null => "",
+            <= 1 => "Back tomorrow",
+            < DaysInWeek => $"Back on {date!.Value.DayOfWeek}",
+            _ => $"Back on {TimeText.FormatShortDate(date!.Value)}",
+        };
+    }
+
+    /// <summary>Names a day's two longest items, such as <c>an exam and your topics</c>.</summary>
     public static string Summarize(DayList list)
     {
         var names = list.Items.OrderByDescending(item => item.Minutes).Select(item => item.Activity switch
         {
-            Activity.Reviews => Numbers.Pluralize(item.Subjects.Length, "review"),
-            Activity.NewTopics => $"{Numbers.Pluralize(item.Subjects.Length, "topic")} to learn",
+            Activity.Topics => "your topics",
             Activity.Exam => "an exam",
             Activity.TimedDesign => "a mock interview",
             Activity.GuidedDesign or Activity.ReadDesign => "a design",
-            Activity.Explain => $"{Numbers.Pluralize(item.Subjects.Length, "topic")} to explain",
             Activity.Code => "a coding exercise",
             Activity.DayPage => "your page for the day",
             Activity.Lookup => "some reading",
@@ -112,8 +129,7 @@ internal sealed class DayText(QuestionBank bank, SpokenQuestions spoken)
 
     public string GetReason(DailyPlan day, DayItem item) => item.Activity switch
     {
-        Activity.Reviews => DescribeReviews(item),
-        Activity.NewTopics or Activity.Explain => FormatTopics(day, item),
+        Activity.Topics => "Ten minutes at a time.",
         Activity.StillOpen => GetReason(day, item.Gap!),
         Activity.Lookup => "One page on what it's for, and what interviewers ask next.",
         Activity.Code => "Backend interviews ask you to write code.",
@@ -125,30 +141,11 @@ internal sealed class DayText(QuestionBank bank, SpokenQuestions spoken)
         _ => "One page to print, or to read on the way.",
     };
 
-    /// <summary>What's left of an item that was started, such as <c>6 topics left</c>.</summary>
-    public static string FormatRest(DayItem item) => item.Lessons.IsEmpty
-        ? $"{Numbers.FormatPercent(item.Progress)} done"
-        : $"{Numbers.Pluralize(item.Lessons.Count(lesson => !lesson.IsDone), "topic")} left";
-
     public MockInterview GetDesign(DayItem item) => bank.Mocks.First(mock => mock.Slug == item.Subjects[0]);
 
     /// <summary>"Design a chat app" is about "a chat app".</summary>
     public static string GetDesignSubject(MockInterview mock) =>
         mock.Title.StartsWith("Design ", StringComparison.Ordinal) ? mock.Title["Design ".Length..] : mock.Title;
-
-    private static string DescribeReviews(DayItem item)
-    {
-        var lineCount = item.StepsLeft.Count(step => step.Kind == StepKind.Recall);
-        var questionCount = item.ToAnswer.Count();
-        var lines = $"{Numbers.Pluralize(lineCount, "line")} from memory";
-        var questions = Numbers.Pluralize(questionCount, "question");
-        return (lineCount, questionCount) switch
-        {
-            (0, _) => questions,
-            (_, 0) => lines,
-            _ => $"{lines}, and {questions}",
-        };
-    }
 
     private static string GetReason(DailyPlan day, StudyGap gap)
     {
@@ -175,17 +172,6 @@ internal sealed class DayText(QuestionBank bank, SpokenQuestions spoken)
     }
 
     private Lookup GetLookup(DayItem item) => bank.Lookups.First(lookup => lookup.Slug == item.Subjects[0]);
-
-    private string FormatTopics(DailyPlan day, DayItem item)
-    {
-        var titles = item.Subjects.Take(MaxNamedTopics).Select(topic => GetTopicTitle(day, topic)).ToList();
-        if (item.Subjects.Length > MaxNamedTopics)
-        {
-            titles.Add($"and {item.Subjects.Length - MaxNamedTopics} more");
-        }
-
-        return string.Join(" · ", titles);
-    }
 
     private string DescribeFrequency(MockInterview design)
     {

@@ -1,4 +1,3 @@
-using Interview.Practice.Coaching;
 using Interview.Web.Accounts.Merging;
 
 namespace Interview.Web.Study.Today;
@@ -22,12 +21,11 @@ internal sealed class FinishedDayKeeper(DayReader days, PlanLogWriter planLog) :
         var result = await merge();
         if (before is not null && IsFinished(before) && await days.Load(learner) is { } after && !IsFinished(after))
         {
-            await planLog.Write(after, [new ActionTaken(before.Date, StudyActionKind.Ended)]);
+            await planLog.SetEnded(after, isEnded: true);
         }
 
         return result;
     }
 
-    private static bool IsFinished(DailyPlan day) =>
-        day.Coached.IsEnded || (!day.List.Items.IsEmpty && !day.List.Left.Any());
+    private static bool IsFinished(DailyPlan day) => day.Coached.IsEnded || day.IsDone;
 }

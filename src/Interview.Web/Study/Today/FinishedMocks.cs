@@ -13,14 +13,14 @@ internal sealed record FinishedMocks(ImmutableArray<TimedDesign> Timed, Immutabl
     /// <summary>The redos of a round's weakest questions.</summary>
     public ImmutableArray<StudyAction> Redos { get; init; } = [];
 
-    /// <summary>Like crammed answers, these move an estimate only once, and schedule no review.</summary>
+    /// <summary>Like crammed answers, these move an estimate only once.</summary>
     public static IEnumerable<DayAnswer> ListDrills(ReviewLog log, Func<DateTimeOffset, DateOnly> dayOf) =>
         from drill in log.Result?.Drills ?? []
         let at = log.SettledAt!.Value
         select new DayAnswer(dayOf(at), drill.Id, drill.IsRight)
         {
             At = at,
-            DrillTopic = drill.Topic,
+            Topic = drill.Topic,
             IsCrammed = true,
         };
 }

@@ -6,25 +6,22 @@ using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Study.Today;
 
-/// <summary>Shows a missed answer on the quiz's review screen: in a topic's review, or from Progress.</summary>
+/// <summary>Shows a missed answer from Progress, on the quiz's review screen.</summary>
 public sealed partial class MistakePage(AnswerLog log)
 {
+    private const string CloseUrl = "/progress#scores";
+
     private QuestionCardState? _card;
     private string? _heading;
 
-    /// <summary>Whether the day's frame is around it. That's gone once the learner has ended the day.</summary>
-    private bool _isInDay;
-
     [Parameter] public string? SubjectSlug { get; set; }
     [Parameter] public string? Name { get; set; }
-    /// <summary>The date of the answer, if it was opened on Progress.</summary>
+    /// <summary>The date of the answer. By default, today.</summary>
     [SupplyParameterFromQuery] private string? Day { get; set; }
 
     [Inject] private VisitorDay VisitorDay { get; set; } = null!;
 
     [Inject] private ScoreReader Reader { get; set; } = null!;
-
-    private string CloseUrl => Day is null ? "/" : "/progress#scores";
 
     private string QuestionId => $"{SubjectSlug}/{Name}";
 
@@ -36,7 +33,6 @@ public sealed partial class MistakePage(AnswerLog log)
             return;
         }
 
-        _isInDay = Day is null && await VisitorDay.FindStep($"{DayItemUrls.MistakesUrl}/{QuestionId}") is not null;
         if (await FindMistake(day) is not { } mistake)
         {
             return;
@@ -62,12 +58,7 @@ public sealed partial class MistakePage(AnswerLog log)
 
     private async Task<DayAnswer?> FindMistake(DailyPlan day)
     {
-        if (PlanLog.ParseDate(Day) is not { } date)
-        {
-            var lessons = day.List[Activity.Reviews]?.Lessons ?? [];
-            return lessons.FirstOrDefault(lesson => lesson.Mistake?.Question == QuestionId)?.Mistake;
-        }
-
+        var date = PlanLog.ParseDate(Day) ?? day.Date;
         var rows = (await Reader.Load(day)).GetDay(date).Rows.Where(row => row.IsPractice);
         var miss = (await Reader.LoadTries(day, [.. rows])).SelectMany(row => row.Tries)
             .FirstOrDefault(answer => answer.Question == QuestionId && !answer.IsCorrect);

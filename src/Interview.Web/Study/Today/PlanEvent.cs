@@ -19,10 +19,12 @@ internal sealed record InterviewQuestionSaved(DateOnly Date, string QuestionId) 
 
 internal sealed record RoundChosen(DateOnly Date, RoundKind Round) : PlanEvent(Date);
 
-/// <summary>Reviews are paused since the date.</summary>
+/// <summary>The plan is paused since the date.</summary>
 internal sealed record ReviewsPaused(DateOnly Date) : PlanEvent(Date);
 
-internal sealed record TimeReduced(DateOnly Date, LessTime Time) : PlanEvent(Date);
+/// <summary>One of the date's visits to a topic, as far as it has come. Each step replaces the entry.</summary>
+/// <param name="Index">Its place among the date's visits.</param>
+internal sealed record TopicVisited(DateOnly Date, int Index, Visit Visit) : PlanEvent(Date);
 
 /// <summary>The learner began the date's list.</summary>
 internal sealed record DayStarted(DateOnly Date) : PlanEvent(Date);

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Interview.Data.Plans;
 using Interview.Practice.Coaching;
+using Interview.Practice.Estimates;
 using Interview.Questions;
 
 namespace Interview.Web.Study.Today;
@@ -20,8 +21,7 @@ internal static class PlanEventFormat
             InterviewQuestionSaved saved => ["asked", date, saved.QuestionId],
             RoundChosen chosen => ["round", date, $"{chosen.Round}"],
             ReviewsPaused => ["paused", date],
-            TimeReduced { Time: var time } =>
-                ["less", date, time.Minutes.ToString(CultureInfo.InvariantCulture), .. time.DoneBefore],
+            TopicVisited visited => ["visit", date, .. WriteVisit(visited)],
             DayStarted => ["started", date],
             DayItemStarted item => ["began", date, item.ItemKey, item.SessionUrl],
             ActionTaken action => [$"{action.Kind}", date, action.Subject],
@@ -46,8 +46,7 @@ internal static class PlanEventFormat
             ("round", [var name, ..]) when Enum.TryParse<RoundKind>(name, out var round) =>
                 new RoundChosen(date, round),
             ("paused", _) => new ReviewsPaused(date),
-            ("less", [var left, .. var done]) when int.TryParse(left, CultureInfo.InvariantCulture, out var minutes) =>
-                new TimeReduced(date, new LessTime(minutes, [.. done])),
+            ("visit", _) => ParseVisit(date, words),
             ("started", _) => new DayStarted(date),
             ("began", [var item, var url, ..]) => new DayItemStarted(date, item, url),
             _ when Enum.TryParse<StudyActionKind>(verb, out var kind) =>
@@ -60,4 +59,36 @@ internal static class PlanEventFormat
     public static Task UpdateLog(
         this FollowedPlans plans, Guid user, IEnumerable<PlanEvent> added, Func<PlanEvent, bool> isRemoved) =>
         plans.UpdateCompleted(user, [.. added.Select(Write)], key => Parse(key) is { } entry && isRemoved(entry));
+
+    /// <summary>Writes, for example, <c>0 replication/quorum Missed Shaky 1 2 False Read</c>.</summary>
+    private static string[] WriteVisit(TopicVisited visited)
+    {
+        var visit = visited.Visit;
+        return
+        [
+            FormattableString.Invariant($"{visited.Index} {visit.Subject} {visit.Reason} {visit.Before}"),
+            FormattableString.Invariant($"{visit.Sitting} {visit.Minutes:0.##} {visit.HasTaught}"),
+            $"{visit.Step?.Kind} {visit.Step?.Question}",
+        ];
+    }
+
+    private static TopicVisited? ParseVisit(DateOnly date, string[] words)
+    {
+        if (words is not [var index, var subject, var reason, var before, var sitting, var minutes, var taught, ..])
+        {
+            return null;
+        }
+
+        var culture = CultureInfo.InvariantCulture;
+        var visit = new Visit(subject, Enum.Parse<VisitReason>(reason), Enum.Parse<TopicStanding>(before))
+        {
+            Sitting = int.Parse(sitting, culture),
+            Minutes = double.Parse(minutes, culture),
+            HasTaught = bool.Parse(taught),
+            Step = words[7..] is [var kind, .. var question]
+                ? new VisitStep(Enum.Parse<StepKind>(kind), string.Concat(question))
+                : null,
+        };
+        return new TopicVisited(date, int.Parse(index, culture), visit);
+    }
 }

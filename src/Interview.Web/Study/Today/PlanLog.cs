@@ -18,9 +18,6 @@ internal sealed class PlanLog(FollowedPlan? plan)
            select (entry, plan!.Ticks[key]),
     ];
 
-    /// <summary>When the learner made the plan. Null if they only started an item of the default list.</summary>
-    public DateTimeOffset? MadeAt => plan?.Minutes is null ? null : plan.StartedAt;
-
     /// <summary>The coming round.</summary>
     public RoundKind Round => ListEvents<RoundChosen>().FirstOrDefault()?.Round ?? DefaultRound;
 
@@ -49,10 +46,20 @@ internal sealed class PlanLog(FollowedPlan? plan)
     public DateTimeOffset? FindStart(DateOnly day) =>
         plan is not null && plan.Ticks.TryGetValue(PlanEventFormat.Write(new DayStarted(day)), out var at) ? at : null;
 
-    public LessTime? FindReducedTime(DateOnly day) =>
-        ListEvents<TimeReduced>().FirstOrDefault(entry => entry.Date == day)?.Time;
+    public DayVisits ListVisits(DateOnly day) => new([.. ListVisitEntries(day).Select(entry => entry.Visited.Visit)]);
+
+    /// <summary>Finds when the open visit's step began, or returns null if no visit is open.</summary>
+    public DateTimeOffset? FindStepStart(DateOnly day) =>
+        ListVisitEntries(day).LastOrDefault() is ({ Visit.Step: not null }, var at) ? at : null;
 
     /// <summary>Gets the URL of the session in which a day's item was last started, or null.</summary>
     public string? FindSessionUrl(DateOnly day, DayItem item) => ListEvents<DayItemStarted>()
         .FirstOrDefault(entry => entry.Date == day && entry.ItemKey == item.Key)?.SessionUrl;
+
+    private IEnumerable<(TopicVisited Visited, DateTimeOffset At)> ListVisitEntries(DateOnly day) =>
+        from entry in _entries
+        let visited = entry.Event as TopicVisited
+        where visited?.Date == day
+        orderby visited.Index
+        select (visited, entry.At);
 }

@@ -28,7 +28,31 @@ internal sealed class PlanLogWriter(FollowedPlans plans, SavedItemStore savedIte
         await plans.SetCompleted(user, PlanEventFormat.Write(new ActionTaken(today, kind, topic)), isDone: true);
     }
 
-    /// <summary>Fixes today's list, so that a later quiz or mock can't change it.</summary>
+    /// <summary>Stores the visits that a step has changed or begun.</summary>
+    public Task SaveVisits(DailyPlan day, DayVisits visits)
+    {
+        var entries = visits.All.Select((visit, index) => new TopicVisited(day.Date, index, visit))
+            .Skip(day.Coached.Visits.All.Length - 1)
+            .ToList();
+        return Write(day, entries, entry => entry is TopicVisited stored && stored.Index >= entries[0].Index);
+    }
+
+    /// <summary>Ends the day, or opens it again.</summary>
+    public Task SetEnded(DailyPlan day, bool isEnded)
+    {
+        var ended = new ActionTaken(day.Date, StudyActionKind.Ended);
+        return Write(day, isEnded ? [ended] : [], entry => entry == ended);
+    }
+
+    /// <summary>Takes back one kind of action on some topics.</summary>
+    public Task Undo(DailyPlan day, StudyActionKind kind, params IReadOnlyList<string> topics) => Write(
+        day,
+        [],
+        entry => entry is ActionTaken action
+            && action.Kind == kind
+            && topics.Contains(action.Subject, StringComparer.Ordinal));
+
+    /// <summary>Fixes today's list, so that a later mock can't change it.</summary>
     public async Task StartDay(DailyPlan day)
     {
         if (day.History.StartedAt is null)
@@ -48,7 +72,7 @@ internal sealed class PlanLogWriter(FollowedPlans plans, SavedItemStore savedIte
         await plans.UpdateLog(day.User, added, entry => isRemoved?.Invoke(entry) == true || IsExpired(entry));
 
         bool IsExpired(PlanEvent entry) =>
-            entry is DayStarted or DayItemStarted or TimeReduced && entry.Date != day.Date;
+            entry is DayStarted or DayItemStarted or TopicVisited && entry.Date != day.Date;
     }
 
     /// <summary>Starts an interview plan, keeping an earlier plan's log, such as the designs read.</summary>

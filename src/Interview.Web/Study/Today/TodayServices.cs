@@ -1,6 +1,7 @@
 using Interview.Web.Accounts.Merging;
 using Interview.Web.Library.Speaking;
 using Interview.Web.Shared.Content;
+using Interview.Web.Study.Explain;
 using Interview.Web.Study.InterviewDay;
 using Interview.Web.Study.Plans;
 
@@ -20,6 +21,8 @@ internal static class TodayServices
             .AddPerBank<DayCache>()
             .AddSingleton<PlanLogWriter>()
             .AddScoped<IFinishedDayKeeper, FinishedDayKeeper>()
+            .AddPerBank<DecisionAnswers>()
+            .AddPerBank<VisitNavigator>()
             .AddPerBank<DayNavigator>()
             .AddPerBank<InterviewPlans>()
             .AddPerBank<DebriefQuestions>();

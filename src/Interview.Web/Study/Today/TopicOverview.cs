@@ -1,3 +1,4 @@
+using Interview.Playback.Formatting;
 using Interview.Practice.Coaching;
 using Interview.Practice.Estimates;
 using Interview.Questions;
@@ -20,9 +21,8 @@ internal sealed class TopicOverview(QuestionBank bank, DailyPlan day)
 
     public StandingCounts Counts => new(Slugs.Select(Progress.GetStanding));
 
-    /// <summary>How many of the counted topics the learner can explain, out of those that have that step.</summary>
-    public (int Count, int Total) Explained =>
-        (Slugs.Count(Progress.CanExplain), Slugs.Count(slug => bank.FindSituations(slug) is not null));
+    /// <summary>What pages call the counted topics, such as <c>42 topics</c>.</summary>
+    public string Name => Numbers.Pluralize(Slugs.Count, "topic") + (IsRound ? "" : " so far");
 
     private StudyProgress Progress => day.Coached.Progress;
 }

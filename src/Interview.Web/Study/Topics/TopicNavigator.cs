@@ -16,7 +16,7 @@ internal sealed class TopicNavigator(
     {
         var path = (await topics.Paths)[topic];
         var finished = path.Steps.FirstOrDefault(other => other.Kind == step)?.Kind;
-        if (LessonStep.FindAction(finished) is { } action)
+        if (FindAction(finished) is { } action)
         {
             var today = TimeText.ToStudyDay(time.GetUtcNow(), (await learner.GetState())?.Days);
             await planLog.RecordStep(await context.EnsureVisitor(visitors), today, action, topic);
@@ -25,8 +25,21 @@ internal sealed class TopicNavigator(
         return FindNextUrl(path, finished) ?? "/progress";
     }
 
+    /// <summary>Explain has this button only on the screen with the 30-second answer and the fix.</summary>
+    private static StudyActionKind? FindAction(StepKind? finished) => finished switch
+    {
+        StepKind.Read or StepKind.Explain => StudyActionKind.Read,
+        StepKind.Break => StudyActionKind.Broke,
+        _ => null,
+    };
+
     private static string? FindNextUrl(TopicPath path, StepKind? finished)
     {
+        if (finished == StepKind.Explain)
+        {
+            return path.Steps.FirstOrDefault(step => step.Kind == StepKind.Answer)?.Url;
+        }
+
         if (finished is null or StepKind.Read)
         {
             return path.FindNext(isRead: finished is not null)?.Url;

@@ -6,6 +6,7 @@ using Interview.Questions.Ideas;
 using Interview.Questions.Kinds.Code;
 using Interview.Questions.Kinds.Drills;
 using Interview.Questions.Kinds.Open;
+using Interview.Questions.Situations;
 using Interview.Questions.Steps;
 using Interview.Web.Library.Topics;
 using Interview.Web.Study.Quizzes;
@@ -30,7 +31,8 @@ public sealed class TopicOutline(QuestionBank bank, Topic topic)
 
     public TopicSteps? Steps => bank.FindSteps(Slug);
 
-    public bool HasExplain => bank.FindSituations(Slug) is not null;
+    /// <summary>Its situations in the order of asking. They take turns with the guide's pushbacks.</summary>
+    public IReadOnlyList<TakeScript> Situations => field ??= ListSituations();
 
     /// <summary>The ID of the sandbox's system that one of its scenarios shows, if any.</summary>
     public string? Sandbox => bank.Stories.Where(story => story.Sandbox is not null)
@@ -79,7 +81,20 @@ public sealed class TopicOutline(QuestionBank bank, Topic topic)
         var ids = listed.Concat(others.Select(question => question.Id));
 
         // Answering a question shows its key, so those that Explain asks are left out.
-        var takes = (bank.FindSituations(Slug)?.Scripts ?? []).Select(script => script.Id);
-        return [.. ids.Except(takes, StringComparer.Ordinal)];
+        return [.. ids.Except(Situations.Select(script => script.Id), StringComparer.Ordinal)];
+    }
+
+    private List<TakeScript> ListSituations()
+    {
+        // A guide to several topics has the pushbacks of its own topic only.
+        var passages = Guide is { CoveredBy: null } own ? own.Passages : [];
+        var pushbacks = passages.SelectMany(passage => passage.FollowUps)
+            .Where(question => question.Parts is [TextPart])
+            .Select(question => new Pushback(question.Heading.Trim('"', '“', '”'), ((TextPart)question.Parts[0]).Text))
+            .ToList();
+        var scripts = bank.FindSituations(Slug)?.Scripts ?? [];
+        return pushbacks.Count == 0
+            ? [.. scripts]
+            : [.. scripts.Select((script, index) => script with { Pushback = pushbacks[index % pushbacks.Count] })];
     }
 }

@@ -6,7 +6,7 @@ namespace Interview.Web.Study.Topics;
 /// <param name="Note">How long it takes, or how it went.</param>
 public sealed record TopicStep(StepKind Kind, string Url, string Note, bool IsDone)
 {
-    /// <summary>Whether it's a take that failed.</summary>
+    /// <summary>Whether it's Explain, and the latest decision didn't work.</summary>
     public bool IsFailed { get; init; }
 
     public string Name => GetName(Kind);
@@ -16,5 +16,4 @@ public sealed record TopicStep(StepKind Kind, string Url, string Note, bool IsDo
 
 /// <summary>Where a topic's Continue leads.</summary>
 /// <param name="Action">What the learner does there, such as <c>break it</c>.</param>
-/// <param name="Label">The same with its time or size, such as <c>Break it, 1 min</c>.</param>
-public sealed record TopicMove(string Url, string Action, string Label);
+public sealed record TopicMove(string Url, string Action);

@@ -1,0 +1,40 @@
+using System.Collections.Concurrent;
+using Interview.Practice.Coaching;
+using Interview.Practice.Explain;
+using Interview.Questions;
+using Interview.Questions.Situations;
+
+namespace Interview.Web.Study.Explain;
+
+/// <summary>Turns the decisions of takes into answers, so that a topic's standing has one stream to follow.</summary>
+internal sealed class DecisionAnswers(QuestionBank bank)
+{
+    private readonly ConcurrentDictionary<string, double?> _guessChances = new(StringComparer.Ordinal);
+
+    /// <summary>Whether a situation is one of the bank's questions, whose ID it then has.</summary>
+    public static bool IsQuestion(string situation) => situation.Contains('/', StringComparison.Ordinal);
+
+    /// <summary>Gets what a decision is recorded as. A question keeps its ID, so it's new only once.</summary>
+    public static string GetId(string topic, string situation) =>
+        IsQuestion(situation) ? situation : $"{topic}#{situation}";
+
+    public IEnumerable<DayAnswer> List(IEnumerable<PastTake> takes) =>
+        from take in takes
+        where take.Held is not null
+        let id = GetId(take.Topic, take.Situation)
+        select new DayAnswer(take.Day, id, take.Held == true)
+        {
+            At = take.At,
+            Topic = take.Topic,
+            IsDecision = true,
+
+            // Only a correct answer is weighted, and finding the chance runs every possible decision.
+            GuessChance = take.Held == true ? _guessChances.GetOrAdd(id, ComputeGuessChance, take) : null,
+        };
+
+    /// <summary>Returns null if the bank has lost the situation.</summary>
+    private double? ComputeGuessChance(string id, PastTake take) =>
+        bank.FindSituations(take.Topic)?.Scripts.FirstOrDefault(script => script.Id == take.Situation) is { } found
+            ? DecisionJudge.ComputeGuessChance(found.First)
+            : null;
+}
