@@ -17,7 +17,7 @@ namespace Interview.Web.Tests.Study.Today;
 
 public sealed class CoachProjectionTests(AppWithClock app) : IClassFixture<AppWithClock>
 {
-    private readonly List<DayAnswer> _drills = [];
+    private readonly List<DayAnswer> _others = [];
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -25,7 +25,7 @@ public sealed class CoachProjectionTests(AppWithClock app) : IClassFixture<AppWi
 
     [Theory, MemberData(nameof(Seeds))]
     [Trait("Category", "Sampled")]
-    public async Task It_equals_a_full_replay_as_answers_drills_content_and_the_plan_change(int seed)
+    public async Task It_equals_a_full_replay_as_answers_decisions_drills_content_and_the_plan_change(int seed)
     {
         var random = new Random(seed);
         var user = await Get<VisitorAccounts>().Create(Cancel);
@@ -36,7 +36,9 @@ public sealed class CoachProjectionTests(AppWithClock app) : IClassFixture<AppWi
         DateOnly? firstDay = null;
         for (var step = 0; step < 100; step++)
         {
+            Decide(questions[random.Next(8)], random);
             await Answer(user, questions[random.Next(questions.Length)].Draw(1), random);
+            Decide(questions[random.Next(8)], random);
             app.Pass(days: random.Next(2));
             if (random.Next(12) == 0)
             {
@@ -58,18 +60,37 @@ public sealed class CoachProjectionTests(AppWithClock app) : IClassFixture<AppWi
         }
     }
 
+    /// <summary>Sometimes decides in a situation, which may be one of the bank's questions.</summary>
+    private void Decide(Question question, Random random)
+    {
+        if (random.Next(4) > 0)
+        {
+            return;
+        }
+
+        var id = random.Next(3) == 0 ? question.Id : $"{question.Topic}#{random.Next(3)}";
+        _others.Add(new DayAnswer(app.Today, id, IsRight: random.Next(3) > 0)
+        {
+            At = app.Now,
+            Topic = question.Topic,
+            IsDecision = true,
+            GuessChance = 0.3,
+        });
+        app.Pass(TimeSpan.FromMilliseconds(5));
+    }
+
     private void AddOrDeleteDrill(string topic, int step)
     {
         if (step % 5 == 4)
         {
-            _drills.RemoveAt(0);
+            _others.RemoveAt(_others.FindIndex(other => !other.IsDecision));
             return;
         }
 
-        _drills.Add(new DayAnswer(app.Today, $"drill-{step}", IsRight: step % 2 == 0)
+        _others.Add(new DayAnswer(app.Today, $"drill-{step}", IsRight: step % 2 == 0)
         {
             At = Get<TimeProvider>().GetUtcNow().AddMilliseconds(-1),
-            DrillTopic = topic,
+            Topic = topic,
             IsCrammed = true,
         });
     }
@@ -84,15 +105,11 @@ public sealed class CoachProjectionTests(AppWithClock app) : IClassFixture<AppWi
     private static double ComputeGuessChance(Question question) =>
         QuestionKinds.Get(question).ComputeGuessChance(question);
 
-    private async Task AssertMatchesReplay(Guid user, Goal goal, Question[] existing)
+    private async Task<List<DayAnswer>> ListAnswers(Guid user, AnswerSummary empty)
     {
-        var whole = Get<BankSyllabus>().WithOwnQuestions([]);
-        var syllabus = whole with
-        {
-            TopicOf = id => existing.Any(question => question.Id == id) ? whole.TopicOf(id) : null,
-        };
-        var empty = new AnswerSummary(LearnerSettings.Default, LearnerDays.Unknown, TimeZoneInfo.Utc);
-        var answers = (await Get<AnswerLog>().ListForUser(user, Cancel))
+        var stored = await Get<AnswerLog>().ListForUser(user, Cancel);
+        Assert.NotEmpty(stored);
+        return stored
             .Select(answer => new DayAnswer(empty.GetDay(answer.At), answer.Question, answer.WasKnown)
             {
                 At = answer.At,
@@ -103,17 +120,27 @@ public sealed class CoachProjectionTests(AppWithClock app) : IClassFixture<AppWi
                     : null,
             })
             .ToList();
+    }
+
+    private async Task AssertMatchesReplay(Guid user, Goal goal, Question[] existing)
+    {
+        var whole = Get<BankSyllabus>().WithOwnQuestions([]);
+        var syllabus = whole with
+        {
+            TopicOf = id => existing.Any(question => question.Id == id) ? whole.TopicOf(id) : null,
+        };
+        var empty = new AnswerSummary(LearnerSettings.Default, LearnerDays.Unknown, TimeZoneInfo.Utc);
+        var answers = await ListAnswers(user, empty);
         var replay = new StudyHistory(
-            [.. answers.Concat(_drills).OrderBy(answer => answer.At)],
+            [.. answers.Concat(_others).OrderBy(answer => answer.At)],
             [.. Get<SpokenQuestions>().ListActivities(answers)],
             []);
 
         var (summary, history, scores) = await Get<CoachProjection>()
-            .Read(user, empty, new StudyProgress(syllabus, goal), planMadeAt: null, existing, _drills, Cancel);
+            .Read(user, empty, new StudyProgress(syllabus, goal), existing, _others, Cancel);
 
         var expected = StudyProgress.Of(syllabus, goal, replay, day => day < app.Today);
         var actual = StudyProgress.Of(syllabus, goal, history, day => day < app.Today);
-        Assert.NotEmpty(answers);
         Assert.Equal(answers.Count, summary.Count);
         Assert.Equal(expected.Cards, actual.Cards);
         Assert.Equal(
@@ -123,19 +150,28 @@ public sealed class CoachProjectionTests(AppWithClock app) : IClassFixture<AppWi
                 .Select(day => (day.Key, Score.Of(day))),
             scores.Days.Reverse().Select(day => (day.Date, day.Practice)));
         Assert.Equal(expected.Mistakes, actual.Mistakes);
-        Assert.Equal(ListChances(expected), ListChances(actual));
+        Assert.Equal(ListTopics(expected), ListTopics(actual));
+        Assert.Equal(expected.MissesInARow, actual.MissesInARow);
         Assert.Equal(expected.StudiedOn, actual.StudiedOn);
         Assert.All(replay.Deeds, deed =>
             Assert.Equal(
                 expected.FindActionDate(deed.Kind, deed.Subject), actual.FindActionDate(deed.Kind, deed.Subject)));
-        Assert.Equal(ListItems(replay), ListItems(history));
-
-        IEnumerable<string> ListItems(StudyHistory source) => Coach.Plan(syllabus, goal, source, app.Today).List.Items
-            .Select(item => $"{item.Key} {string.Join(' ', item.Subjects)} {item.Minutes} {item.Progress}");
+        Assert.Equal(
+            DescribeDay(new CoachedDay(syllabus, goal, replay, app.Today)),
+            DescribeDay(new CoachedDay(syllabus, goal, history, app.Today)));
     }
 
-    private static IEnumerable<double> ListChances(StudyProgress progress) =>
-        progress.AnsweredTopics.Select(progress.Estimates.GetChance);
+    private static IEnumerable<string> DescribeDay(CoachedDay day) =>
+    [
+        .. day.List.Items.Select(item => $"{item.Key} {string.Join(' ', item.Subjects)} {item.Minutes}"),
+        .. day.Queue.List().Select(next => $"{next}"),
+        .. day.PredictSitting().Select(visit => $"{visit}"),
+        .. ListTopics(day.Progress),
+    ];
+
+    private static IEnumerable<string> ListTopics(StudyProgress progress) => progress.AnsweredTopics.Select(topic =>
+        $"{topic} {progress.GetStanding(topic)} {progress.Estimates.GetChance(topic)} {progress.FindReturn(topic)} "
+        + string.Join(' ', progress.Answers[topic].Results));
 
     private T Get<T>()
         where T : notnull => app.Services.GetRequiredService<T>();

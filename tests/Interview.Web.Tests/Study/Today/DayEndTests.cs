@@ -1,4 +1,3 @@
-using AngleSharp.Html.Dom;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Interviews.Solo;
 using Interview.Web.Tests.Study.Explain;
@@ -72,6 +71,4 @@ public sealed class DayEndTests(AppWithClock app) : PlanTest(app)
         Assert.Matches(@"^You've reached the mid-level goal of \d+\.$", Text(evening.QuerySelector(".verdict-line")));
         Assert.Equal("Review my 2 mistakes", Text(evening.QuerySelector(".day-end .primary")));
     }
-
-    private async Task<IHtmlDocument> EndDay() => await Browser.Page(await Send("/", "[formaction='/today/end']"));
 }

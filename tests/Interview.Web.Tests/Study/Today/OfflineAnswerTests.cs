@@ -83,10 +83,10 @@ public sealed class OfflineAnswerTests(AppWithClock app) : PlanTest(app)
         Assert.Equal(
             online.Learner.Answers.Skills[question.Id] with { LastAt = answer.At },
             offline.Learner.Answers.Skills[question.Id]);
-        Assert.Equal(ListCheckMarks(online), ListCheckMarks(offline));
+        Assert.Equal(DescribeTopic(online), DescribeTopic(offline));
 
-        static IEnumerable<string> ListCheckMarks(DailyPlan day) =>
-            day.List.Items.SelectMany(item => item.ToRead.Concat(item.ToAnswer).Prepend($"{item.Key} {item.IsDone}"));
+        string DescribeTopic(DailyPlan day) =>
+            $"{day.Coached.Progress.GetStanding(question.Topic)} {DayText.DescribeReturn(day, question.Topic)}";
     }
 
     [Fact]
@@ -130,8 +130,8 @@ public sealed class OfflineAnswerTests(AppWithClock app) : PlanTest(app)
     private async Task<DailyPlan> LoadDay(Guid user) =>
         (await App.Services.GetRequiredService<DayReader>().Load(user, Cancel))!;
 
-    private async Task<Question> FindListedQuestion(Guid user) => (await LoadDay(user)).List.Items
-        .SelectMany(item => item.ToAnswer, (_, id) => Bank.Find(id)!.Draw(1))
+    private async Task<Question> FindListedQuestion(Guid user) => (await LoadDay(user)).Syllabus.Topics
+        .SelectMany(topic => topic.Questions, (_, question) => Bank.Find(question.Id)!.Draw(1))
         .First(question => question is SingleChoiceQuestion { MaxTries: 3 });
 
     private async Task PlayOnline(Guid user, Question question, string[] steps)

@@ -15,6 +15,7 @@ namespace Interview.Web.Tests.Study.Today;
 public abstract class PlanTest
 {
     protected const string Plan = "/plans/interview";
+    protected const string Summary = "/today/summary";
 
     protected PlanTest(AppWithClock app)
     {
@@ -61,32 +62,40 @@ public abstract class PlanTest
             .UpdateCompleted(student.User, [.. ticks], _ => false, TestContext.Current.CancellationToken);
     }
 
-    /// <summary>Does every step of the new topics, and returns the page that follows.</summary>
+    /// <summary>Does every sitting of the day's topics, and returns the page that follows.</summary>
     private protected async Task<string> Learn(Student student)
     {
-        var url = await Open("NewTopics");
-        while ((await Browser.Page(url)).QuerySelector("#next-step [name=item][value=NewTopics]") is not null)
+        var url = await Open("Topics");
+        while (url != Summary || (await Browser.Page(url)).QuerySelector(".primary:contains('Another')") is not null)
         {
             url = await DoStep(student, url);
         }
 
-        return url;
+        return await Next(url);
     }
 
-    /// <summary>Does a topic's step in a day, and returns the page that follows. A take passes.</summary>
+    /// <summary>Does a visit's step, and returns the page that follows. A decision works.</summary>
     private protected async Task<string> DoStep(Student student, string url)
     {
         if (url.StartsWith("/explain/", StringComparison.Ordinal))
         {
-            url = await Browser.CompleteTake(url, Bank.FindSituations(url["/explain/".Length..])!, holds: true);
+            return await Browser.CompleteTake(url, Bank.FindSituations(GetTopic(url))!, holds: true);
         }
-        else if (url.StartsWith("/questions/", StringComparison.Ordinal))
+
+        if (url.StartsWith("/questions/", StringComparison.Ordinal))
         {
             await student.AnswerCard(url);
         }
 
-        return await Next(url);
+        var next = await Next(url);
+        Assert.NotEqual(url, next, StringComparer.Ordinal);
+        return next;
     }
+
+    /// <summary>Gets the topic of a step's page.</summary>
+    protected string GetTopic(string url) => url.StartsWith("/questions/", StringComparison.Ordinal)
+        ? Bank.FindAt(url).Topic
+        : string.Join('/', url.Split('?')[0].Split('/')[2..4]);
 
     /// <summary>Does the day's steps from the next one on, and returns the first page whose URL has the text.</summary>
     private protected async Task<string> StudyUntil(Student student, string text)
@@ -109,16 +118,31 @@ public abstract class PlanTest
     }
 
     /// <summary>Opens an item of today's list; without a key, the next one.</summary>
-    protected Task<string> Open(string item = "") => Send("/", "form[action='/today/open']", ("item", item));
+    protected Task<string> Open(string item = "") =>
+        Send("/", item.Length == 0 ? ".day form:has(.primary)" : $".day form:has([value='open-{item}'])");
 
-    protected Task<string> Next(string page) => Send(page, "form[action='/today/next']");
+    protected Task<string> Next(string page) => Send(page, "#next-step");
 
-    /// <summary>Returns today's items, each prefixed with its state.</summary>
-    protected async Task<string[]> List() =>
-    [
-        .. (await Home()).QuerySelectorAll(".day li")
-            .Select(item => $"{item.GetAttribute("data-state")}: {Text(item.Children[1])}"),
-    ];
+    /// <summary>Presses "That's it for today", and returns the day's end.</summary>
+    protected async Task<IHtmlDocument> EndDay()
+    {
+        await Send("/", "form:has([value=end-day])");
+        return await Home();
+    }
+
+    /// <summary>Returns today's items, the next one first, each prefixed with its state.</summary>
+    protected async Task<string[]> List()
+    {
+        if ((await Home()).QuerySelector(".day") is not { } day)
+        {
+            return [];
+        }
+
+        var next = day.QuerySelector("form:has(.primary) [value=open-Topics]") is null ? day.Read("h1") : "Your topics";
+        var others = day.QuerySelectorAll("ul li")
+            .Select(item => $"{(item.HasAttribute("data-done") ? "done" : "later")}: {Text(item.Children[0])}");
+        return [$"now: {next}", .. others];
+    }
 
     /// <summary>Completes a spoken question, checking off the given rubric points.</summary>
     protected async Task<IHtmlDocument> Say(string page, params string[] points)

@@ -1,6 +1,7 @@
 using System.Net;
 using Interview.Practice.Coaching;
 using Interview.Web.Study.Today;
+using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Study.Explain;
 using Microsoft.AspNetCore.Mvc.Testing.Handlers;
@@ -22,7 +23,7 @@ public sealed class TimeZoneTests(AppWithClock app) : PlanTest(app), IAsyncLifet
         App.Pass(TimeSpan.FromHours(24 + 7) - App.Now.TimeOfDay);
         var cookies = new CookieContainer();
         _berlin = CreateDevice(cookies, "Europe/Berlin");
-        using var started = await _berlin.Submit(Plan, ".interview-form", ("date", In(10)));
+        using var started = await _berlin.Submit(Plan, ".interview-form", ("date", In(10)), ("minutes", "45"));
         _student = await Student.FindLatest(App);
 
         var copiedCookies = new CookieContainer();
@@ -83,17 +84,17 @@ public sealed class TimeZoneTests(AppWithClock app) : PlanTest(app), IAsyncLifet
     [Fact]
     public async Task Answers_stay_checked_off_when_the_date_goes_backward()
     {
-        await AnswerNewTopicsInBerlin();
+        await VisitTopicsInBerlin();
 
         await _losAngeles.Page("/");
 
-        Assert.True((await LoadDay()).List[Activity.NewTopics]!.IsDone);
+        Assert.True((await LoadDay()).List[Activity.Topics]!.IsDone);
     }
 
     [Fact]
     public async Task Answers_keep_their_day_while_two_devices_alternate()
     {
-        await AnswerNewTopicsInBerlin();
+        await VisitTopicsInBerlin();
 
         for (var visit = 0; visit < 30; visit++)
         {
@@ -114,28 +115,26 @@ public sealed class TimeZoneTests(AppWithClock app) : PlanTest(app), IAsyncLifet
         return App.CreateDefaultClient(App.ClientOptions.BaseAddress, new CookieContainerHandler(cookies));
     }
 
-    private async Task AnswerNewTopicsInBerlin()
+    private async Task VisitTopicsInBerlin()
     {
-        using var opened = await _berlin.Submit("/", "form[action='/today/open']", ("item", "NewTopics"));
-        var page = opened.Headers.Location!.OriginalString;
-        while (page.Split('/', 3) is [_, ("guides" or "questions" or "explain") and var area, var rest])
+        var page = await Press("/", "form:has([value=open-Topics])");
+        while (page.Split('/')[1] is ("guides" or "questions" or "explain" or "today") and var area)
         {
             if (area == "questions")
             {
                 await _student.AnswerCard(page);
             }
-            else if (area == "explain")
-            {
-                page = await _berlin.CompleteTake(page, TestContent.Bank.FindSituations(rest)!, holds: true);
-            }
 
-            page = await Next(page);
+            page = area == "explain"
+                ? await _berlin.CompleteTake(page, Bank.FindSituations(GetTopic(page))!, holds: true)
+                : await Press(page, "#next-step");
         }
 
-        async Task<string> Next(string from)
+        async Task<string> Press(string from, string form)
         {
-            using var response = await _berlin.Submit(from, "form[action='/today/next']");
-            return response.Headers.Location!.OriginalString;
+            using var response = await _berlin.Submit(from, form);
+            Assert.NotEqual(from, response.Target(), StringComparer.Ordinal);
+            return response.Target()!;
         }
     }
 
