@@ -29,6 +29,6 @@ public sealed class QuizJourneyTests(App app)
             "One stale copy makes a read stale",
             (await browser.Page($"{url}/review/10")).Read("main"),
             StringComparison.Ordinal);
-        Assert.Equal("27 of 30", (await browser.Page("/progress")).Read(".score"));
+        Assert.Equal("27 of 30", (await browser.Page("/progress")).Read(".score-row .figure"));
     }
 }

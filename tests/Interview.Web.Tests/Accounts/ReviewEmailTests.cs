@@ -7,7 +7,7 @@ using MimeKit;
 
 namespace Interview.Web.Tests.Accounts;
 
-/// <summary>Emails about due reviews, sent to a mail server of the test's own.</summary>
+/// <summary>Emails about topics that are back, sent to a mail server of the test's own.</summary>
 public sealed class ReviewEmailTests(MailingApp app) : IClassFixture<MailingApp>, IDisposable
 {
     private static readonly DateTimeOffset Tomorrow = TestClock.Start.AddDays(1);
@@ -28,7 +28,7 @@ public sealed class ReviewEmailTests(MailingApp app) : IClassFixture<MailingApp>
 
         var mail = await app.Mail();
         Assert.Equal(email, mail.To.Mailboxes.Single().Address);
-        Assert.Equal("You have 1 review today (Interview)", mail.Subject);
+        Assert.Equal("1 topic is back today (Interview)", mail.Subject);
         Assert.Equal("List-Unsubscribe=One-Click", mail.Headers[HeaderId.ListUnsubscribePost]);
 
         using var off = await app.CreateClient().Submit(TurnOff(mail), "main form");

@@ -52,7 +52,7 @@ public sealed class HomeTests(App app) : IClassFixture<App>
     public async Task Another_date_keeps_what_is_done()
     {
         using var made = await Start(Date(14));
-        using var ended = await _browser.Submit("/", "[formaction='/today/end']");
+        using var ended = await _browser.Submit("/", "form:has([value=end-day])");
 
         using var moved = await _browser.Submit(Plan, ".interview-form", ("date", Date(30)));
 

@@ -28,7 +28,7 @@ public sealed class PracticeTests(SmallApp app) : IClassFixture<SmallApp>
 
     [Theory]
     [InlineData("module=own&kind=numeric", "No question matches your choices.")]
-    [InlineData("wish=OnlyDue", "Nothing that matches needs a review now.")]
+    [InlineData("wish=OnlyDue", "No topic that matches is back today.")]
     public async Task Where_nothing_fits_no_session_starts_and_the_page_says_what_to_do(string query, string said)
     {
         var browser = app.CreateClient();
@@ -75,9 +75,9 @@ public sealed class PracticeTests(SmallApp app) : IClassFixture<SmallApp>
 
         var page = await browser.Page("/progress");
 
-        Assert.Single(page.QuerySelectorAll(".subject li"));
+        Assert.Single(page.QuerySelectorAll("#subjects li"));
         Assert.Single(page.QuerySelectorAll("main .primary"));
-        Assert.NotNull((await browser.Page("/progress?show=topics&sort=-seen&page=2")).QuerySelector(".subject"));
+        Assert.NotNull((await browser.Page("/progress?show=topics&sort=-seen&page=2")).QuerySelector("#subjects"));
     }
 
     [Theory]
@@ -85,7 +85,7 @@ public sealed class PracticeTests(SmallApp app) : IClassFixture<SmallApp>
     [InlineData(
         "?length=2&module=replication&module=nowhere&wish=Cram",
         "Practice 2 questions Cramming: only new questions count · Replication · Clear")]
-    [InlineData("?wish=OnlyDue", "Practice 10 questions Only today's reviews · Clear")]
+    [InlineData("?wish=OnlyDue", "Practice 10 questions Only topics that are back today · Clear")]
     [InlineData("?kind=numeric&length=-5&wish=17", "Practice 1 question A number · Clear")]
     public async Task The_URL_fills_in_the_form(string query, string text)
     {

@@ -4,6 +4,7 @@ using Interview.Architecture.Tests;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Interviews.Solo;
+using Interview.Web.Tests.Study.Explain;
 using Microsoft.AspNetCore.Mvc.Testing;
 
 namespace Interview.Web.Tests.Interviews.Ai;
@@ -88,30 +89,17 @@ public sealed class HeardAnswerTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Explain_has_its_answer_heard_only_after_the_decisions()
+    public async Task Explain_has_the_answer_to_its_pushback_heard_and_the_reply_changes_no_standing()
     {
-        var page = await _browser.Page("/explain/replication/quorum");
-        page = await Press(page, "answer", ("text", Flag));
-        Assert.Null(page.QuerySelector("model-reply"));
-        page = await Press(page, "answer", ("control-0", "0"), ("control-1", "0"));
-        page = await Press(await Press(page, "reveal"), "next");
+        var take = await _browser.Commit("/explain/replication/quorum", 3, 1);
+        Assert.Null((await _browser.Page(take)).QuerySelector("model-reply"));
+        var page = await _browser.Page(await _browser.Press(take, "answer", ("text", Flag)));
 
         await _browser.RequestReply(page);
 
         Assert.NotEmpty(_server.Prompt.GetProperty("requirements").EnumerateArray());
-        var result = await Press(page, "next", ("other", "0"));
-        Assert.Contains("You checked 1 that model didn't hear", result.Read(".take-result"), StringComparison.Ordinal);
-        Assert.Equal("<q>Hm.</q>", result.Read("model-reply p"));
-
-        async Task<IHtmlDocument> Press(IHtmlDocument screen, string act, params (string, string)[] fields)
-        {
-            var form = screen.QuerySelector("form.question")!;
-            var hidden = form.QuerySelectorAll("input[type=hidden][value]")
-                .Select(field => (field.GetAttribute("name")!, field.GetAttribute("value")!));
-            var url = form.GetAttribute("action")!;
-            using var response = await _browser.Post(url, [("act", act), .. hidden, .. fields]);
-            return await _browser.Page(response.Target()!);
-        }
+        Assert.Equal("<q>Hm.</q>", (await _browser.Page(take)).Read("model-reply p"));
+        Assert.Equal("0 solid, 1 started", (await _browser.Page("/progress")).Read(".standings"));
     }
 
     [Fact]

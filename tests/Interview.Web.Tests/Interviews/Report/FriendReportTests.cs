@@ -85,10 +85,8 @@ public sealed class FriendReportTests(App app)
     {
         await FinishWithOnePoint(mock);
 
-        var item = (await _candidate.Page("/")).QuerySelector($".day [value^='StillOpen:'][value*='{mock}']");
+        using var opened = await _candidate.Submit("/", $".day form:has([value^='open-StillOpen:'][value*='{mock}'])");
 
-        Assert.NotNull(item);
-        using var opened = await _candidate.Post("/today/open", ("item", item.GetAttribute("value")!));
         Assert.NotNull((await _candidate.Page(opened.Target()!)).QuerySelector(".question-page"));
     }
 

@@ -29,7 +29,7 @@ public sealed class SoloReportTests(App app)
     }
 
     [Fact]
-    public async Task An_unfinished_mock_has_a_row_with_its_answers_but_is_not_the_headline()
+    public async Task An_unfinished_mock_has_a_row_with_its_answers()
     {
         var room = await _browser.StartSolo(mode: "drills");
         await _browser.Choose(room, "2");
@@ -37,7 +37,6 @@ public sealed class SoloReportTests(App app)
         var progress = await _browser.Page("/progress");
 
         Assert.Equal("1 of 1", progress.Read($".score-row[href='{room}'] .figure"));
-        Assert.Null(progress.QuerySelector(".score"));
     }
 
     [Fact]
@@ -59,7 +58,7 @@ public sealed class SoloReportTests(App app)
     }
 
     [Fact]
-    public async Task A_silent_mock_says_so_in_the_report_and_on_Progress_and_its_misses_are_on_todays_list()
+    public async Task A_silent_mock_says_so_in_the_report_and_its_misses_are_on_todays_list()
     {
         var room = await _browser.StartSolo("payments");
         await _browser.Step(await _browser.SkipTo(room, "point-1"), "reveal");
@@ -69,10 +68,11 @@ public sealed class SoloReportTests(App app)
 
         Assert.Equal(
             ("You haven't defended this design yet.", "0 of 21"), (report.Read("h1"), report.Read(".own .score")));
-        Assert.Equal("By your own account, you said 0 of 21", progress.Read(".score-row [data-low]"));
-        Assert.Contains("Two-phase commit", progress.Read(".subjects"), StringComparison.Ordinal);
-        Assert.Matches(
-            "Answer 1 question again.*Idempotency keys.*Two-phase commit", (await _browser.Page("/")).Read(".day"));
+        Assert.DoesNotContain("0 of 21", progress.Read("main"), StringComparison.Ordinal);
+        Assert.Contains("Two-phase commit", progress.Read("#subjects"), StringComparison.Ordinal);
+        Assert.Equal("Answer 1 question again", (await _browser.Page("/")).Read(".day h1"));
+        var topics = (await _browser.Page("/questions?status=due")).QuerySelectorAll(".question-row");
+        Assert.Contains(topics, row => row.TextContent.Contains("Two-phase commit", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -81,12 +81,12 @@ public sealed class SoloReportTests(App app)
         var room = await _browser.StartSolo("payments");
         await _browser.Step(await _browser.Step(await _browser.SkipTo(room, "point-2"), "reveal"), "end");
 
-        using var opened = await _browser.Submit("/", ".day form", ("item", $"StillOpen:{room.Split('/')[^1]}"));
+        using var opened = await _browser.Submit("/", $"form:has([value='open-StillOpen:{room.Split('/')[^1]}'])");
         var asked = await _browser.Page(opened.Target()!);
         var home = await _browser.Step(await _browser.Step(asked, "answer"), "next", ("option", "0"));
 
         Assert.StartsWith("Which of your steps can't be taken back", asked.Read("h1"), StringComparison.Ordinal);
-        Assert.Contains("Answer 1 question again", home.Read(".day [data-state=done]"), StringComparison.Ordinal);
+        Assert.Contains("Answer 1 question again", home.Read(".day [data-done]"), StringComparison.Ordinal);
         Assert.Equal("0 of 21", (await _browser.Page($"{room}/report")).Read(".own .score"));
     }
 }

@@ -5,21 +5,6 @@ namespace Interview.Web.Tests.Library.Bookmarks;
 public sealed class DueReviewTests(AppWithClock app) : IClassFixture<AppWithClock>
 {
     [Fact]
-    public async Task The_navigation_counts_the_reviews_that_are_due()
-    {
-        var browser = app.CreateClient();
-        Assert.Null(await Due(browser));
-        await browser.Answer("replication/quorum-overlap", ("help", "reveal"));
-        Assert.Null(await Due(browser));
-
-        app.Pass(30);
-
-        Assert.Equal("1 to review", await Due(browser));
-        Assert.NotNull((await browser.Page("/practice/due")).QuerySelector(".due"));
-        Assert.Null(await Due(app.CreateClient()));
-    }
-
-    [Fact]
     public async Task After_a_miss_and_its_guide_another_question_on_the_topic_is_due_the_next_day()
     {
         const string Question = "replication/quorum-two-down";
@@ -29,7 +14,7 @@ public sealed class DueReviewTests(AppWithClock app) : IClassFixture<AppWithCloc
         await browser.Answer(Question, ("answer", wrong.QuerySelector("input")!.GetAttribute("value")!));
         using var read =
             await browser.Submit("/guides/replication/quorum", "#keep-guide-replication-quorum", ("read", "on"));
-        Assert.Null(await Due(browser));
+        Assert.Empty((await browser.Page("/questions?status=due")).QuerySelectorAll(".question-row"));
 
         app.Pass(1);
 
@@ -37,11 +22,7 @@ public sealed class DueReviewTests(AppWithClock app) : IClassFixture<AppWithCloc
         var due = Assert.Single(
             (await browser.Page("/questions?status=due&topic=replication/quorum")).QuerySelectorAll(".question-row"));
         Assert.Equal($"/questions/{Question}", missed.QuerySelector("a")!.GetAttribute("href")!.Split('?')[0]);
-        Assert.Equal("To review", due.QuerySelectorAll(".question-status")[^1].TextContent.Trim());
+        Assert.Equal("Back today", due.QuerySelectorAll(".question-status")[^1].TextContent.Trim());
         Assert.Equal("New", due.QuerySelector(".status-mark")!.GetAttribute("aria-label"));
-        Assert.Equal("1 to review", await Due(browser));
     }
-
-    private static async Task<string?> Due(HttpClient browser) =>
-        (await browser.Page("/guides")).QuerySelector("header a[href='/'] .due")?.TextContent;
 }

@@ -65,7 +65,7 @@ public sealed class ExerciseLinkTests(AppWithClock app) : PlanTest(app)
 
         await student.Solve(page);
 
-        Assert.Contains($"done: Write the code: {exercise.Title}", await List());
+        Assert.Equal($"Write the code: {exercise.Title} Done", (await Home()).Read(".day [data-done]"));
         var progress = await Browser.Page("/progress");
         Assert.Equal("Solved", Text(progress.QuerySelector($".score-row[href='/code/{exercise.Name}'] .figure")));
     }

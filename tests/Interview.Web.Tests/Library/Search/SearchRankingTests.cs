@@ -84,7 +84,7 @@ public sealed class SearchRankingTests(App app)
 
     [Theory]
     [InlineData("Why is Kafka fast?")]
-    [InlineData("So is your system CP or AP?")]
+    [InlineData("Should it be consistent (CP) or available (AP)?")]
     [InlineData("What does middleware do?")]
     [InlineData("Why not a consistent-hash ring?")]
     [InlineData("Download or delete your data")]

@@ -1,4 +1,6 @@
 using System.Net;
+using AngleSharp.Dom;
+using Interview.Web.Study.Topics;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Study.Today;
 
@@ -11,14 +13,13 @@ public sealed class ExplainTests(AppWithClock app) : PlanTest(app)
     private const string Url = $"/explain/{Topic}";
 
     [Fact]
-    public async Task The_controls_appear_only_after_the_answer_and_have_no_default()
+    public async Task The_situation_and_its_controls_come_first_and_nothing_is_chosen_or_taught()
     {
-        Assert.Empty((await Browser.Page(Url)).QuerySelectorAll("[name^=control]"));
-
-        var page = await Browser.Page(await Browser.Press(Url, "answer"));
+        var page = await Browser.Page(Url);
 
         Assert.Equal(10, page.QuerySelectorAll("[name^=control]").Length);
-        Assert.Empty(page.QuerySelectorAll("[name^=control][checked], [value=reveal], .requirements [data-state]"));
+        Assert.Empty(page.QuerySelectorAll("[name^=control][checked], textarea, .requirements [data-state]"));
+        Assert.DoesNotContain("4 + 2 is more than 5", page.Read("main"), StringComparison.Ordinal);
     }
 
     [Theory]
@@ -30,77 +31,77 @@ public sealed class ExplainTests(AppWithClock app) : PlanTest(app)
         var page = await Browser.Page(await Decide(w, r));
 
         Assert.Equal($"Not met: {need}", page.Read(".requirements [data-state=failed]"));
-        Assert.Equal("What would you change?", page.Read("h1"));
+        Assert.Equal("That breaks.", page.Read("h1"));
         Assert.Equal("breaks", page.QuerySelector("scenario-widget")!.GetAttribute("data-outcome"));
     }
 
-    [Theory]
-    [InlineData(4, 2, 4, "You can explain this.", "It held")]
-    [InlineData(4, 2, 3, "You can explain this.", "It held")]
-    [InlineData(4, 2, 2, "Your decision held, but you left out too much.", "It held")]
-    [InlineData(1, 1, 4, "Your first decision didn't hold.", "It broke")]
-    public async Task The_run_and_the_points_are_two_conditions(int w, int r, int points, string heading, string run)
+    [Theory, InlineData(""), InlineData("Overlap is not needed."), InlineData("With W + R > N, reads overlap writes.")]
+    public async Task Words_stand_beside_a_strong_answer_and_never_change_a_standing(string words)
     {
-        var result = await Browser.Page(await Browser.Finish(await Decide(w, r), points));
+        var take = await Decide(4, 2);
+        var pushback = await Browser.Page(take);
+        var before = (await Browser.Page("/progress")).Read("main");
 
-        Assert.Equal(heading, result.Read("h1"));
-        Assert.Equal([run, $"{points} of 4 points"], result.QuerySelectorAll(".take-result b").Select(Text));
-        Assert.Equal(heading != "You can explain this.", await IsShaky());
+        var compared = await Browser.Page(await Browser.Press(take, "answer", ("text", words)));
+
+        Assert.Equal("That works.", pushback.Read("h1"));
+        Assert.Null(pushback.QuerySelector(".answer-comparison"));
+        Assert.Equal(pushback.Read(".pushback h2"), compared.Read("h1"));
+        Assert.Equal(words, compared.QuerySelector(".answer-comparison .typed")?.TextContent ?? "");
+        Assert.Contains("Senior adds", compared.Read(".answer-comparison .card"), StringComparison.Ordinal);
+        Assert.Equal("Started", await ReadStanding());
+        Assert.Equal(before, (await Browser.Page("/progress")).Read("main"));
     }
 
     [Fact]
-    public async Task A_repair_that_holds_leads_to_the_harder_decision_but_does_not_pass()
+    public async Task The_fix_has_to_work_before_Continue_and_is_not_scored()
     {
-        var take = await Browser.Commit(await Decide(1, 1), 3, 1);
-        Assert.Equal("That holds.", (await Browser.Page(take)).Read("h1"));
+        const string Blocked = ".question-actions .primary:disabled";
+        var fix = await Browser.PressMain(await Decide(1, 1));
+        var fixedUrl = $"{fix}&control-0=3&control-1=1";
 
-        await Browser.Press(take, "next");
-
-        Assert.EndsWith("Harder", (await Browser.Page(take)).Read(".step-kicker"), StringComparison.Ordinal);
-        var result = await Browser.Page(await Browser.Finish(take, points: 4));
-        Assert.Equal("Your first decision didn't hold.", result.Read("h1"));
-    }
-
-    [Fact]
-    public async Task Committing_to_the_same_decision_again_does_not_use_up_the_repair()
-    {
-        var page = await Browser.PressInVain(await Decide(1, 1), "answer", ("control-0", "0"), ("control-1", "0"));
-
-        Assert.Equal("What would you change?", page.Read("h1"));
-        Assert.Contains("Change something", page.Read(".question-notice"), StringComparison.Ordinal);
+        Assert.NotNull((await Browser.Page(fix)).QuerySelector(Blocked));
+        Assert.NotNull((await Browser.Page($"{fix}&control-0=2&control-1=2")).QuerySelector(Blocked));
+        Assert.NotNull((await Browser.Page($"{fix}&control-0=3&control-1=99")).QuerySelector(Blocked));
+        Assert.Equal("That works.", (await Browser.Page(fixedUrl)).Read(".fix"));
+        Assert.Equal(Topic, Bank.FindAt(await Browser.PressMain(fixedUrl)).Topic);
+        Assert.Equal("Shaky", await ReadStanding());
+        Assert.Equal("It broke", (await Browser.Page("/progress")).Read("a.score-row .figure"));
     }
 
     [Theory, InlineData("reveal"), InlineData("next"), InlineData("answer")]
-    public async Task Nothing_gets_past_the_first_decision_without_making_it(string act)
+    public async Task Nothing_gets_past_the_decision_without_making_it(string act)
     {
-        var take = await Browser.Press(Url, "answer");
+        await Browser.PressInVain(Url, act, ("control-0", "3"), ("control-1", "5"));
 
-        await Browser.PressInVain(take, act, ("control-0", "3"), ("control-1", "5"));
-
-        Assert.Equal("So what do you decide?", (await Browser.Page(take)).Read("h1"));
+        var page = await Browser.Page($"{Url}?step=fix&solution=yes");
+        Assert.Equal("How many replicas have to answer a write and a read?", page.Read("h1"));
+        Assert.Equal("New", await ReadStanding());
     }
 
     [Fact]
-    public async Task Leaving_after_a_decision_that_broke_resumes_it_and_the_topic_is_already_shaky()
+    public async Task Leaving_keeps_a_decision_and_a_pushback_waits_until_the_day_ends()
     {
         await Decide(1, 1);
+        Assert.Equal("Shaky", await ReadStanding());
 
-        Assert.Equal("What would you change?", (await Browser.Page(Url)).Read("h1"));
-        Assert.True(await IsShaky());
-        Assert.Contains("Unfinished", (await Browser.Page("/progress")).Read("a.score-row"), StringComparison.Ordinal);
+        await Decide(2, 3);
+        Assert.Equal("That works.", (await Browser.Page(Url)).Read("h1"));
+        App.Pass(1);
+
+        Assert.StartsWith("How many of the six", (await Browser.Page(Url)).Read("h1"), StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task A_stale_tab_cannot_replace_the_first_decision()
     {
-        var take = await Browser.Press(Url, "answer");
-        var version = (await Browser.Page(take)).QuerySelector("[name=version]")!.GetAttribute("value")!;
-        await Browser.Commit(take, 0, 0);
+        var version = await ReadVersion(Url);
+        await Decide(1, 1);
 
         var page = await Browser.PressInVain(
-            take, "answer", ("version", version), ("control-0", "3"), ("control-1", "1"));
+            Url, "answer", ("version", version), ("control-0", "3"), ("control-1", "1"));
 
-        Assert.Equal("What would you change?", page.Read("h1"));
+        Assert.Equal("That breaks.", page.Read("h1"));
         Assert.Contains("another tab", page.Read(".question-notice"), StringComparison.Ordinal);
     }
 
@@ -109,8 +110,8 @@ public sealed class ExplainTests(AppWithClock app) : PlanTest(app)
     {
         var text = new string('a', 10_001);
 
-        var tooLong = await Browser.PressInVain(Url, "answer", ("text", text));
-        var halfDecided = await Browser.PressInVain(await Browser.Press(Url, "answer"), "answer", ("control-0", "3"));
+        var halfDecided = await Browser.PressInVain(Url, "answer", ("control-0", "3"));
+        var tooLong = await Browser.PressInVain(await Decide(4, 2), "answer", ("text", text));
 
         Assert.Equal("Shorten it to 10,000 characters.", tooLong.Read(".question-notice"));
         Assert.Equal(text, tooLong.Read(".spoken-input textarea"));
@@ -120,8 +121,9 @@ public sealed class ExplainTests(AppWithClock app) : PlanTest(app)
     [Fact]
     public async Task Text_from_an_older_tab_or_for_a_take_that_is_gone_is_given_back()
     {
-        var version = (await Browser.Page(Url)).QuerySelector("[name=version]")!.GetAttribute("value")!;
-        await Browser.Press(Url, "answer", ("text", "Three."));
+        var take = await Decide(4, 2);
+        var version = await ReadVersion(take);
+        await Browser.Press(take, "answer", ("text", "Three."));
 
         foreach (var url in new[] { Url, $"{Url}?take={Guid.NewGuid()}" })
         {
@@ -134,79 +136,130 @@ public sealed class ExplainTests(AppWithClock app) : PlanTest(app)
     [Fact]
     public async Task A_second_click_on_a_decision_gets_no_warning()
     {
-        var take = await Browser.Press(Url, "answer");
-        var version = (await Browser.Page(take)).QuerySelector("[name=version]")!.GetAttribute("value")!;
-        await Browser.Commit(take, 0, 0);
+        var version = await ReadVersion(Url);
+        await Decide(1, 1);
 
-        var next = await Browser.Press(take, "answer", ("version", version), ("control-0", "0"), ("control-1", "0"));
+        var next = await Browser.Press(Url, "answer", ("version", version), ("control-0", "0"), ("control-1", "0"));
 
         Assert.Null((await Browser.Page(next)).QuerySelector(".question-notice"));
     }
 
     [Fact]
-    public async Task I_do_not_know_checks_no_point()
+    public async Task A_situation_that_comes_again_counts_only_on_a_later_day()
     {
-        var take = await Browser.Commit(await Browser.Press(Url, "reveal"), 3, 1);
+        for (var count = 0; count < 4; count++)
+        {
+            await Complete(Topic, holds: false);
+        }
 
-        var result = await Browser.Page(await Browser.Finish(take, points: 4));
-
-        Assert.Equal(["It held", "0 of 4 points"], result.QuerySelectorAll(".take-result b").Select(Text));
-        var topic = await Browser.Page(Url.Replace("/explain/", "/guides/", StringComparison.Ordinal));
-        Assert.Contains("You checked off 0 of 4 points", topic.Read("main"), StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task Practice_on_the_same_day_changes_nothing_and_the_next_day_brings_the_other_situation()
-    {
-        await Browser.Finish(await Decide(1, 1), points: 4);
-        await Browser.Finish(await Decide(4, 2), points: 4);
-        Assert.True(await IsShaky());
+        await Complete(Topic, holds: true);
+        Assert.Equal("Shaky", await ReadStanding());
         App.Pass(1);
+        await Complete(Topic, holds: true);
 
-        await Browser.Finish(await Decide(2, 3), points: 4);
-
-        Assert.False(await IsShaky());
-        var rows = (await Browser.Page("/progress")).QuerySelectorAll("a.score-row");
-        Assert.Equal(["It held", "It held", "It broke"], rows.Select(row => row.Read(".figure")));
+        Assert.Equal("Started", await ReadStanding());
+        var progress = await Browser.Page("/progress");
+        Assert.Equal("1 of 5 correct", progress.Read("#subjects .figure"));
         Assert.Equal(
-            ["Quorums", "Quorums · Practice", "Quorums · Not passed"], rows.Select(row => row.Read("small")));
+            ["Quorums · Repeat", "Quorums · Repeat", "Quorums", "Quorums", "Quorums", "Quorums"],
+            progress.QuerySelectorAll("a.score-row").Select(row => row.Read("small")));
     }
 
     [Fact]
-    public async Task A_failed_take_is_the_first_on_the_next_days_plan()
+    public async Task A_topic_whose_decision_broke_is_the_first_on_the_next_day_with_a_question()
     {
         await Start(10);
-        await Browser.Finish(await Decide(1, 1), points: 4);
-
-        // Otherwise, the take would be the last step of the topic's lesson.
-        await Send($"/guides/{Topic}", ".topic-choices", ("change", "skip"));
+        await Decide(1, 1);
         App.Pass(1);
 
-        Assert.Equal(Url, await Open("Explain"));
+        Assert.Equal(Topic, Bank.FindAt(await Send("/", "form:has([value=open-Topics])")).Topic);
     }
 
     [Fact]
-    public async Task Practice_that_was_left_unfinished_gives_way_to_the_next_days_take()
-    {
-        await Browser.Finish(await Decide(1, 1), points: 4);
-        await Browser.Press(Url, "answer");
-        App.Pass(1);
-
-        await Browser.Finish(await Decide(2, 3), points: 4);
-
-        Assert.False(await IsShaky());
-    }
-
-    [Fact]
-    public async Task A_take_that_is_finished_the_next_day_is_that_days_take()
+    public async Task A_decision_keeps_its_day_when_its_pushback_is_answered_later()
     {
         var take = await Decide(4, 2);
         App.Pass(1);
 
-        await Browser.Finish(take, points: 4);
+        await Browser.Press(take, "answer");
 
-        Assert.Equal("Today", (await Browser.Page("/progress")).Read(".score-days h3"));
-        Assert.Equal("Practice", (await Browser.Page(Url)).Read(".quiz-bar"));
+        Assert.Equal("Yesterday", (await Browser.Page("/progress")).Read(".score-days h3"));
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task A_question_of_the_bank_counts_once_as_a_question_or_as_a_situation(bool isQuestionFirst)
+    {
+        const string Raft = "consensus/raft-commit-rule";
+        var ids = Bank.FindSituations(Raft)!.Scripts.Select(script => script.Id).ToList();
+        Assert.Equal(["consensus/copies-of-the-empty-entry", "consensus/old-term-entry"], ids);
+
+        // Both are missed in one place, which shows their keys, and are then right in the other.
+        await (isQuestionFirst ? AnswerBoth(isRight: false) : DecideBoth(holds: false));
+        await (isQuestionFirst ? DecideBoth(holds: true) : AnswerBoth(isRight: true));
+
+        Assert.Equal("Shaky", await ReadStanding(Raft));
+        var progress = await Browser.Page("/progress");
+        Assert.Equal("0 of 2 correct", progress.Read("#subjects .figure"));
+        var totals = progress.QuerySelectorAll(".totals .figure").Select(Text);
+        Assert.Equal(["0 of 2"], totals.Where(total => total.Contains(" of ", StringComparison.Ordinal)));
+
+        async Task AnswerBoth(bool isRight)
+        {
+            foreach (var id in ids)
+            {
+                await Browser.AnswerAt($"/questions/{id}", Bank.Find(id)!.Draw(0), isRight);
+            }
+        }
+
+        async Task DecideBoth(bool holds)
+        {
+            await Complete(Raft, holds);
+            await Complete(Raft, holds);
+        }
+    }
+
+    [Fact]
+    public async Task A_situation_from_the_bank_shows_the_banks_pictures()
+    {
+        var pictures = 0;
+        foreach (var topic in Bank.Topics)
+        {
+            if (Bank.FindSituations(topic.Slug)?.Scripts[0] is not { } script || Bank.Find(script.Id) is not { } asked)
+            {
+                continue;
+            }
+
+            var (url, other) = ($"/explain/{topic.Slug}", App.CreateClient());
+            var before = ListPictures(await other.Page($"/questions/{asked.Id}"));
+            var after = ListPictures(await other.AnswerAt($"/questions/{asked.Id}", asked.Draw(0), isRight: true));
+
+            Assert.Equal((url, before), (url, ListPictures(await Browser.Page(url))));
+            var take = await Browser.Commit(url, script.First.Decide(holds: true));
+            Assert.Equal((url, after), (url, ListPictures(await Browser.Page(take))));
+            pictures += after.Length > 0 ? 1 : 0;
+        }
+
+        Assert.NotEqual(0, pictures);
+
+        static string ListPictures(IParentNode page) => string.Join(
+            ' ', page.QuerySelectorAll(".answer-panel :is(scenario-widget, figure)").Select(shown => shown.LocalName));
+    }
+
+    [Fact]
+    public void Every_topic_of_the_default_plan_has_two_pushbacks_or_an_answer_in_every_situation()
+    {
+        var catalog = new TopicCatalog(Bank);
+        Assert.All(ListDefaultTopics(), topic =>
+        {
+            var situations = catalog.Find(topic)!.Situations;
+            var pushbacks = situations.Select(script => script.Pushback?.Question).OfType<string>();
+
+            Assert.NotEmpty(situations);
+            Assert.True(
+                pushbacks.Distinct(StringComparer.Ordinal).Skip(1).Any()
+                    || situations.All(script => script is { Pushback: null, Answer.Length: > 0 }),
+                topic);
+        });
     }
 
     [Fact]
@@ -227,46 +280,52 @@ public sealed class ExplainTests(AppWithClock app) : PlanTest(app)
     public async Task Typed_words_stay_text_and_only_their_author_can_read_them()
     {
         const string Words = "I'd wait for <b>four</b>.";
-        var take = await Browser.Commit(await Browser.Press(Url, "answer", ("text", Words)), 3, 1);
 
-        var result = await Browser.Finish(take, points: 4);
+        var result = await Browser.Press(await Decide(4, 2), "answer", ("text", Words));
 
         Assert.Equal(Words, (await Browser.Page(result)).Read(".own-words .typed"));
         await App.CreateClient().Page(result, HttpStatusCode.NotFound);
     }
 
-    [Fact]
-    public async Task A_take_without_a_scenario_does_not_claim_a_run()
+    [Theory, InlineData(true, "That's correct.", "Correct"), InlineData(false, "Not quite.", "Wrong")]
+    public async Task A_situation_without_a_scenario_does_not_claim_a_run(bool holds, string heading, string verdict)
     {
-        var situations = Bank.FindSituations("consensus/flp")!;
+        var prompt = Bank.FindSituations("consensus/flp")!.Scripts[0].First;
 
-        var result = await Browser.Page(await Browser.CompleteTake("/explain/consensus/flp", situations, holds: true));
+        var page = await Browser.Page(await Browser.Commit("/explain/consensus/flp", prompt.Decide(holds)));
 
-        Assert.Equal("Checked against the key Correct", result.Read(".take-result div")[..31]);
+        Assert.Equal(heading, page.Read("h1"));
+        Assert.Equal(verdict, (await Browser.Page("/progress")).Read("a.score-row .figure"));
     }
 
-    [Fact]
+    [Theory, InlineData(false), InlineData(true)]
     [Trait("Category", "Sampled")]
-    public async Task Every_situation_can_be_taken_to_its_end()
+    public async Task Every_situation_can_be_taken_to_its_end(bool holds)
     {
-        var topics = Bank.Topics.Where(topic => Bank.FindSituations(topic.Slug) is not null).ToList();
-        var sample = Sweep.Sample(topics).ToList();
-        foreach (var holds in new[] { false, true })
+        var topics = Bank.Topics.Select(topic => topic.Slug).Where(topic => Bank.FindSituations(topic) is not null);
+        foreach (var topic in Sweep.Sample(topics.ToList()))
         {
-            foreach (var topic in sample)
+            var (url, situations, browser) = ($"/explain/{topic}", Bank.FindSituations(topic)!, App.CreateClient());
+            foreach (var script in situations.Scripts)
             {
-                var url = await Browser.CompleteTake($"/explain/{topic.Slug}", Bank.FindSituations(topic.Slug)!, holds);
+                Assert.Equal(script.Id, (await browser.FindScript(url, situations)).Id);
 
-                Assert.Equal(holds, (await Browser.Page(url)).Read("h1") == "You can explain this.");
+                await browser.Page(await browser.CompleteTake(url, situations, holds));
             }
 
-            App.Pass(1);
+            var standing = (await browser.Page($"/guides/{topic}")).Read(".topic-header .standing");
+            Assert.Equal((topic, holds ? "Started" : "Shaky"), (topic, standing));
         }
     }
 
-    private async Task<string> Decide(int w, int r) =>
-        await Browser.Commit(await Browser.Press(Url, "answer"), w - 1, r - 1);
+    private Task<string> Decide(int w, int r) => Browser.Commit(Url, w - 1, r - 1);
 
-    private async Task<bool> IsShaky() =>
-        (await Browser.Page($"/guides/{Topic}")).QuerySelector(".topic-header [data-standing=Shaky]") is not null;
+    private Task<string> Complete(string topic, bool holds) =>
+        Browser.CompleteTake($"/explain/{topic}", Bank.FindSituations(topic)!, holds);
+
+    private async Task<string> ReadVersion(string url) =>
+        (await Browser.Page(url)).QuerySelector("[name=version]")!.GetAttribute("value")!;
+
+    private async Task<string> ReadStanding(string topic = Topic) =>
+        (await Browser.Page($"/guides/{topic}")).Read(".topic-header .standing");
 }

@@ -28,20 +28,9 @@ internal static class TakeDriver
         return await response.Page();
     }
 
-    /// <summary>Commits to the options at the given positions.</summary>
+    /// <summary>Decides on the options at the given positions, and returns the URL of the take.</summary>
     public static Task<string> Commit(this HttpClient browser, string url, params IEnumerable<int> options) =>
         browser.Press(url, "answer", [.. options.Select((option, index) => ($"control-{index}", Format(option)))]);
-
-    /// <summary>Skips whatever decisions are left, and checks the first points.</summary>
-    public static async Task<string> Finish(this HttpClient browser, string url, int points)
-    {
-        while (await browser.Page(url) is var page && page.QuerySelector("[data-phase=Check]") is null)
-        {
-            await browser.Press(url, page.QuerySelector("[value=reveal]") is null ? "next" : "reveal");
-        }
-
-        return await browser.Press(url, "next", [.. Enumerable.Range(0, points).Select(at => ("option", Format(at)))]);
-    }
 
     /// <summary>Reads which of a topic's situations a take's page shows.</summary>
     public static async Task<TakeScript> FindScript(this HttpClient browser, string url, TopicSituations situations)
@@ -54,13 +43,37 @@ internal static class TakeDriver
     public static ImmutableArray<int> Decide(this DecisionPrompt prompt, bool holds) =>
         prompt.ListCombinations().First(options => DecisionJudge.Judge(prompt, options).Holds == holds);
 
-    /// <summary>Completes a topic's next take with all points checked, and returns its result's URL.</summary>
+    /// <summary>Decides, goes through the pushback or the fix, and returns where the last button leads.</summary>
     public static async Task<string> CompleteTake(
         this HttpClient browser, string url, TopicSituations situations, bool holds)
     {
-        var script = await browser.FindScript(url, situations);
-        var take = await browser.Commit(await browser.Press(url, "answer"), script.First.Decide(holds));
-        return await browser.Finish(take, script.Points.Length);
+        var prompt = (await browser.FindScript(url, situations)).First;
+        var take = await browser.Commit(url, prompt.Decide(holds));
+        if (holds)
+        {
+            take = await browser.Press(take, "answer");
+        }
+        else if (prompt.Scenario is not null)
+        {
+            take = $"{await browser.PressMain(take)}&solution=yes";
+        }
+
+        return await browser.PressMain(take);
+    }
+
+    /// <summary>Presses a page's main button, which is a link or the frame's, and returns where it leads.</summary>
+    public static async Task<string> PressMain(this HttpClient browser, string url)
+    {
+        const string Main = ".question-actions .primary";
+        var button = (await browser.Page(url)).QuerySelector(Main)!;
+        Assert.False(button.HasAttribute("disabled"), url);
+        if (button.GetAttribute("href") is { } link)
+        {
+            return link;
+        }
+
+        using var response = await browser.Submit(url, Main);
+        return response.Target()!;
     }
 
     private static string Format(int number) => number.ToString(CultureInfo.InvariantCulture);

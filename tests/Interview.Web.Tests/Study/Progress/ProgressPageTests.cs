@@ -2,7 +2,6 @@ using System.Text.Json;
 using Interview.Questions.Kinds.Open;
 using Interview.Web.Study.Quizzes;
 using Interview.Web.Tests.Hosting;
-using Interview.Web.Tests.Study.Explain;
 using Interview.Web.Tests.Study.Today;
 
 namespace Interview.Web.Tests.Study.Progress;
@@ -27,41 +26,36 @@ public sealed class ProgressPageTests(AppWithClock app) : PlanTest(app)
 
         async Task<string?> ReadRise(int wrong)
         {
-            await TakeExam(student, wrong);
-            return (await Browser.Page("/progress")).QuerySelector(".score .rise")?.TextContent;
+            var exam = await Send("/quiz/exam", "form.ways");
+            await student.TakeExam(exam, wrong);
+            var lead = (await Browser.Page($"{exam}/result")).Read(".result-head .lead");
+            return lead.StartsWith("Up from", StringComparison.Ordinal) ? lead.Split('.')[0] : null;
         }
     }
 
-    [Fact]
-    public async Task Shaky_topics_come_first_in_their_subject()
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task Every_number_can_be_counted_after_a_quiz_that_was_ended_at_question_six(bool hasPlan)
     {
-        await TakeExam(await Start(10), wrong: 15);
+        if (hasPlan)
+        {
+            await Start(10);
+        }
 
-        var page = await Browser.Page("/progress?show=topics");
+        await TakeQuiz(wrong: 2, blank: 25);
 
-        var shaky = page.QuerySelectorAll(".subject li:has([data-standing=Shaky])");
-        Assert.NotEmpty(shaky);
-        Assert.All(shaky, row => Assert.Equal("Shaky", row.PreviousElementSibling?.Read(".standing") ?? "Shaky"));
-    }
-
-    [Fact]
-    public async Task The_next_three_are_a_failed_take_then_the_most_mistakes_and_then_the_plan()
-    {
-        const string Quorum = "replication/quorum";
-        await Start(10);
-        await Browser.CompleteTake($"/explain/{Quorum}", Bank.FindSituations(Quorum)!, holds: false);
-        await Browser.Answer(RetriesQuestion, ("help", "reveal"));
-        App.Pass(1);
-
-        var next = (await Browser.Page("/progress")).QuerySelectorAll(".next-three a");
-
-        Assert.Equal(
-            [
-                "Yesterday, your first decision didn't hold.", "You have 1 mistake, and steps to go.",
-                "It's on today's plan.",
-            ],
-            next.Select(link => link.Read("small")));
-        Assert.Equal([$"/explain/{Quorum}", Guide], next.Take(2).Select(link => link.GetAttribute("href")));
+        var page = await Browser.Page("/progress");
+        page.AssertAgreesWithItself();
+        var expected = Bank.FindQuiz(MainQuiz.Slug)!.Questions.Take(5)
+            .Select((question, index) => $"{question.Topic} {(index < 2 ? "Shaky" : "Started")}");
+        var standings = page.ReadStandings();
+        Assert.Equivalent(
+            expected.ToList(),
+            standings.Where(topic => topic.Value != "New").Select(topic => $"{topic.Key} {topic.Value}").ToList(),
+            strict: true);
+        Assert.Equal(hasPlan ? ListDefaultTopics().Count() : 5, standings.Count);
+        Assert.Equal("0 solid, 3 started", page.Read(".standings"));
+        Assert.Equal(5, page.QuerySelectorAll("#subjects .marks i").Length);
+        Assert.Equal(("3 of 30", "2 wrong, 25 blank"), (page.Read(".score-row .figure"), page.Read(".score-row .end")));
     }
 
     [Fact]
@@ -161,7 +155,7 @@ public sealed class ProgressPageTests(AppWithClock app) : PlanTest(app)
         await Next(lookup);
 
         Assert.Equal("/lookup/redis", lookup);
-        Assert.Contains("done: Read: Redis", await List());
+        Assert.Equal("Read: Redis Done", (await Home()).Read(".day [data-done]:contains('Redis')"));
     }
 
     private async Task TakeExam(Student student, int wrong) =>

@@ -14,8 +14,8 @@ internal sealed class ScoreTally
     /// <summary>The rows of mocks and code.</summary>
     private readonly List<(DateOnly Day, string Kind, int Correct, int Total)> _others = [];
 
-    /// <summary>The takes of Explain that counted, oldest first.</summary>
-    public List<(DateOnly Day, string Topic, bool Held, int Said, int Points)> Takes { get; } = [];
+    /// <summary>Whether each decision that counted worked, oldest first.</summary>
+    public List<bool> Decisions { get; } = [];
 
     /// <summary>The questions whose latest answer is wrong.</summary>
     public List<string> Mistakes =>
@@ -77,8 +77,7 @@ internal sealed class ScoreTally
         var bars = days.SelectMany(day => day.Where(row => row.Total > 0)
             .GroupBy(row => row.Kind == "Questions" ? Guid.Empty : Guid.NewGuid())
             .Select(bar => Format(bar.Sum(row => row.Correct), bar.Sum(row => row.Total)))).ToList();
-        var drawn = progress.QuerySelectorAll(".score-chart li:not(:contains('your own account'))")
-            .Select(bar => bar.TextContent.Split(": ")[1]);
+        var drawn = progress.QuerySelectorAll(".score-chart li").Select(bar => bar.TextContent.Split(": ")[1]);
         Assert.Equal(Join(bars), Join(drawn.Select(bar => bar.Split(',')[0])));
     }
 
@@ -91,14 +90,8 @@ internal sealed class ScoreTally
         }
 
         var tests = Count("taken", Unfinished, "Quiz", "Exam", "Mock");
-        string[] takes = Takes.Count == 0
-            ? ["None yet"]
-            :
-            [
-                Format(Takes.Count(take => take.Held), Takes.Count),
-                Format(Takes.Sum(take => take.Said), Takes.Sum(take => take.Points)),
-            ];
-        string[] expected = [tests, Sum("Questions"), .. takes, "None yet", Count("solved", 0, "Code")];
+        var decisions = Decisions.Count == 0 ? "None yet" : Format(Decisions.Count(held => held), Decisions.Count);
+        string[] expected = [tests, Sum("Questions"), decisions, "None yet", Count("solved", 0, "Code")];
         Assert.Equal(expected, progress.QuerySelectorAll(".totals > *").Select(total => total.Read("span")));
 
         string Count(string verb, int leftOut, params string[] kinds)

@@ -38,9 +38,9 @@ public sealed class OneScoreTests(App app)
         Assert.Equal("27 of 30", Read(result, "h1"));
         Assert.EndsWith("Practice, with 2 hints", Read(result, ".result-head .aside"), StringComparison.Ordinal);
         Assert.Equal("27 of 30", Read(await _browser.Page(MainQuiz.Url), ".score"));
-        Assert.Equal("27 of 30", Read(progress, ".score"));
         Assert.Equal("27 of 30", Read(progress, ".score-row .figure"));
-        Assert.Equal(["5 of 8", "7 of 7", "8 of 8", "7 of 7"], ReadAll(progress, ".subject .figure"));
+        Assert.Equal(30, progress.QuerySelectorAll("#subjects .marks i").Length);
+        Assert.Equal(3, progress.QuerySelectorAll("#subjects .marks [data-missed]").Length);
         var points = (await Find(url)).Session.Items.Sum(item => item.Answer!.Score);
         Assert.Equal(26 + (2.0 / 3) + (2.0 / 3), points, 9);
     }
@@ -86,7 +86,6 @@ public sealed class OneScoreTests(App app)
         var url = await Take("exam", misses: [.. Enumerable.Range(1, 11)]);
         const string Reached = "You've reached the mid-level goal. Senior is 21.";
         Assert.Equal(Reached, Read(await _browser.Page($"{url}/result"), ".lead"));
-        Assert.Equal(Reached, Read(await _browser.Page("/progress"), ".verdict-line"));
 
         using var changed = await _browser.Submit($"{url}/result", ".result-head form", ("level", "Staff"));
 
@@ -99,7 +98,7 @@ public sealed class OneScoreTests(App app)
     {
         var url = await Take(mode, misses: [7, 24]);
         var start = (await _browser.Page($"{url}/result")).QuerySelector("main .primary")!;
-        Assert.Equal("Review my 2 mistakes", start.TextContent.Trim());
+        Assert.Equal("Review my mistakes", start.TextContent.Trim());
 
         var first = await _browser.Page(start.GetAttribute("href")!);
         var second = await FollowMainButton(first);
@@ -111,7 +110,7 @@ public sealed class OneScoreTests(App app)
         Assert.Equal(["Redlock", "Raft: the commit rule"], ReadAll(plan, ".new-plan .rows li"));
         var date = plan.QuerySelector("[name=date]")!.GetAttribute("value")!;
         using var made = await _browser.Submit("/plans/interview", ".interview-form", ("date", date));
-        Assert.Equal("Review 2 topics", Read(await _browser.Page("/"), ".desk h1"));
+        Assert.Equal(["Redlock", "Raft: the commit rule"], ReadAll(await _browser.Page("/"), ".day ol b").Take(2));
         Assert.Equal("Go to today's plan", Read(await _browser.Page($"{url}/review/24"), "main .primary > span"));
     }
 

@@ -70,7 +70,7 @@ public sealed class SessionLengthTests(AppWithClock app) : IClassFixture<AppWith
     }
 
     [Fact]
-    public async Task Only_reviews_asks_the_reviews_on_todays_list_and_not_the_backlog()
+    public async Task Practice_of_topics_that_are_back_asks_a_days_worth_and_not_the_backlog()
     {
         var user = await Get<VisitorAccounts>().Create(Cancel);
         foreach (var question in Get<QuestionBank>().Questions.OfType<SingleChoiceQuestion>().Take(90))
@@ -79,13 +79,13 @@ public sealed class SessionLengthTests(AppWithClock app) : IClassFixture<AppWith
         }
 
         app.Pass(20);
-        var due = (await Get<DayReader>().Load(user, Cancel))!.Reviews;
+        var due = (await Get<DayReader>().Load(user, Cancel))!.DueQuestions;
         var id = await Get<QuestionPicker>().Start(user, new(Wish.OnlyDue, 100, [], []), asksConfidence: false);
         var run = await Open(user, id!.Value);
-        Assert.InRange(due.Length, 1, 89);
-        Assert.Equal(due.Length, run.Length);
+        Assert.InRange(due.Count, 1, 89);
+        Assert.Equal(due.Count, run.Length);
 
-        await Reveal(run, 2 * due.Length);
+        await Reveal(run, 2 * due.Count);
 
         Assert.True(run.IsFinished);
         Assert.Equivalent(due.ToList(), run.Session.Questions.Select(item => item.Question.Id), strict: true);

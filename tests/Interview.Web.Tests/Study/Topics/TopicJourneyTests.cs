@@ -48,11 +48,10 @@ public sealed class TopicJourneyTests(AppWithClock app, ITestOutputHelper output
             correct += question is DrillQuestion ? 0 : 1; // The driver reveals a drill's answer.
         }
 
-        var result = await Explain(url, topic);
-        Assert.Equal("You can explain this.", result.Read("#question-heading"));
-        Assert.Equal("/progress", Follow(result.QuerySelector(".question-actions .primary")!));
+        Assert.Equal($"/explain/{topic}", url);
+        Assert.Equal($"/guides/{topic}", await Browser.CompleteTake(url, Bank.FindSituations(topic)!, holds: true));
         var progress = await Browser.Page("/progress");
-        Assert.StartsWith("1 of ", progress.Read(".headline .score"), StringComparison.Ordinal);
+        Assert.Equal("0 solid, 1 started", progress.Read(".standings"));
         Assert.Equal($"{correct} of 2", progress.Read("[data-kind=Questions] .figure"));
         var steps = (await Browser.Page($"/guides/{topic}")).QuerySelectorAll(".topic-steps li");
         Assert.All(steps, step => Assert.True(step.HasAttribute("data-done"), Text(step)));
@@ -67,20 +66,16 @@ public sealed class TopicJourneyTests(AppWithClock app, ITestOutputHelper output
         return link.GetAttribute("href")!.Split('#')[0];
     }
 
-    private async Task<string> Press(
-        IHtmlDocument page, string selector = ".question-actions .primary", params (string, string)[] fields)
+    private async Task<string> Press(IHtmlDocument page, string selector = ".question-actions .primary")
     {
         var button = (IHtmlButtonElement)page.QuerySelector(selector)!;
         var form = button.Form!;
         var values = form.QuerySelectorAll("input[type=hidden]").Append(button)
             .Where(field => field.HasAttribute("name"))
             .Select(field => (field.GetAttribute("name")!, field.GetAttribute("value") ?? ""));
-        if (button.Value != "answer")
-        {
-            _presses.Add(Text(button.QuerySelector(".some-checked") ?? button));
-        }
+        _presses.Add(Text(button));
 
-        using var response = await Browser.Post(form.GetAttribute("action")!, [.. values, .. fields]);
+        using var response = await Browser.Post(form.GetAttribute("action")!, [.. values]);
         return response.Target()!;
     }
 
@@ -98,24 +93,6 @@ public sealed class TopicJourneyTests(AppWithClock app, ITestOutputHelper output
         }
 
         Assert.Equal("You broke it.", page.Read(".break-result b"));
-        return page;
-    }
-
-    /// <summary>Makes decisions that hold, checks every point, and returns the result.</summary>
-    private async Task<IHtmlDocument> Explain(string url, string topic)
-    {
-        Assert.Equal($"/explain/{topic}", url);
-        var script = await Browser.FindScript(url, Bank.FindSituations(topic)!);
-        var page = await Browser.Page(url);
-        while (page.QuerySelector("[data-phase]")!.GetAttribute("data-phase") is var phase and not "Result")
-        {
-            var prompt = phase == "Harder" ? script.Harder! : script.First;
-            var fields = phase == "Check"
-                ? script.Points.Select((_, index) => ("option", $"{index}"))
-                : prompt.Decide(holds: true).Select((option, index) => ($"control-{index}", $"{option}"));
-            page = await Browser.Page(await Press(page, fields: [.. fields]));
-        }
-
         return page;
     }
 }

@@ -30,31 +30,30 @@ public sealed class TopicTests(AppWithClock app) : PlanTest(app)
         await TakeQuiz(wrong: 0);
         var afterQuiz = await Browser.Page("/progress");
         await Browser.Answer("messaging/retries-after-an-outage", ("help", "reveal"));
-        var later = await Browser.Page("/progress?show=topics");
+        var later = await Browser.Page("/progress");
 
         foreach (var name in new[] { "Scatter-gather", "Quorum loss", "Bulkhead" })
         {
-            Assert.NotNull(afterQuiz.QuerySelector($".subject li:contains('{name}')"));
-            Assert.Equal("Started", later.Read($".subject li:contains('{name}') .standing"));
+            Assert.NotNull(afterQuiz.QuerySelector($"#subjects li:contains('{name}')"));
+            Assert.Equal("Started", later.Read($"#subjects li:contains('{name}') .standing"));
         }
 
         Assert.Empty(later.QuerySelectorAll("[data-standing=New]"));
     }
 
     [Fact]
-    public async Task Until_the_first_take_Progress_leads_with_the_quiz_and_then_with_today()
+    public async Task The_headline_counts_the_plans_topics_before_and_after_the_first_decision()
     {
         await Start(10);
-        await TakeQuiz(wrong: 18);
         App.Pass(6);
-        Assert.Equal("12 of 30", (await Browser.Page("/progress")).Read(".headline .score"));
+        Assert.Equal("0 solid, 0 started", (await Browser.Page("/progress")).Read(".standings"));
 
         await Browser.CompleteTake($"/explain/{Quorum}", Bank.FindSituations(Quorum)!, holds: true);
 
         var progress = await Browser.Page("/progress");
-        Assert.Equal("Today · 4 days to your interview", progress.Read("#headline"));
-        Assert.Matches(@"^1 of \d+$", progress.Read(".headline .score"));
-        Assert.Equal("topics that you can explain.", progress.Read(".verdict-line"));
+        Assert.Equal(
+            $"Your {ListDefaultTopics().Count()} topics · 4 days to your interview", progress.Read("#headline"));
+        Assert.Equal("0 solid, 1 started", progress.Read(".standings"));
     }
 
     [Theory]
@@ -84,7 +83,7 @@ public sealed class TopicTests(AppWithClock app) : PlanTest(app)
             Bank.FindSituations(outline.Slug)?.Scripts ?? [], script => outline.StepQuestions.Contains(script.Id)));
 
     [Fact]
-    public async Task Continue_returns_to_a_take_that_held_but_is_unfinished()
+    public async Task Continue_leads_to_Explain_until_a_decision_is_made()
     {
         await Send($"/guides/{Quorum}/break", "#next-step");
         foreach (var id in Bank.FindSteps(Quorum)!.Questions.Take(2))
@@ -92,27 +91,13 @@ public sealed class TopicTests(AppWithClock app) : PlanTest(app)
             await Browser.AnswerAt($"/questions/{id}", Bank.Find(id)!.Draw(0), isRight: true);
         }
 
-        var take = await Browser.Press($"/explain/{Quorum}", "answer");
-        await Browser.Commit(take, Bank.FindSituations(Quorum)!.Scripts[0].First.Decide(holds: true));
+        var url = await Send($"/guides/{Quorum}", ".topic-header form");
+        await Browser.Commit(url, Bank.FindSituations(Quorum)!.Scripts[0].First.Decide(holds: false));
 
-        Assert.Equal($"/explain/{Quorum}", await Send($"/guides/{Quorum}", ".topic-header form"));
-    }
-
-    [Fact]
-    public async Task The_first_day_can_ask_a_mistake_from_before_its_plan_again()
-    {
-        const string Topic = "ordering/vector-clock"; // The first day doesn't teach it.
-        var questions = Bank.FindSteps(Topic)!.Questions.Take(2).Select(id => Bank.Find(id)!.Draw(0)).ToList();
-        await Send($"/guides/{Topic}", ".topic-header form");
-        await Browser.AnswerAt($"/questions/{questions[0].Id}", questions[0], isRight: false);
-        await Browser.AnswerAt($"/questions/{questions[1].Id}", questions[1], isRight: true);
-        await Start(10, ("minutes", "120"));
-
-        var url = await Open("Reviews");
-        await Browser.AnswerAt(url, Bank.FindAt(url), isRight: true);
-
-        Assert.Equal(questions[0].Id, Bank.FindAt(url).Id);
-        Assert.StartsWith("done: Review", (await List())[0], StringComparison.Ordinal);
+        Assert.Equal($"/explain/{Quorum}", url);
+        var step = (await Browser.Page($"/guides/{Quorum}")).QuerySelector(".topic-steps [data-failed]");
+        Assert.Equal("Explain Your decision didn't work", Text(step));
+        Assert.Equal(Quorum, Bank.FindAt(await Send($"/guides/{Quorum}", ".topic-header form")).Topic);
     }
 
     [Fact]
@@ -120,49 +105,25 @@ public sealed class TopicTests(AppWithClock app) : PlanTest(app)
         Assert.All(Bank.Stories, story => Assert.Equal("single-choice", Bank.Find(story.CheckQuestion!)?.Kind));
 
     [Fact]
-    public async Task A_topic_is_solid_only_with_a_take_and_Progress_says_so_once()
+    public async Task A_topic_is_solid_only_after_a_second_day_and_until_a_miss()
     {
-        const string Notice = "form[action='/today/notice']";
-        await Browser.Answer("messaging/retries-after-an-outage", ("help", "reveal"));
-        Assert.Null((await Browser.Page("/progress")).QuerySelector(Notice));
         foreach (var id in Bank.FindSteps(Quorum)!.Questions.Append("replication/quorum-overlap"))
         {
             await Browser.AnswerAt($"/questions/{id}", Bank.Find(id)!.Draw(0), isRight: true);
         }
 
-        Assert.Equal("Started", await ReadStanding());
-        Assert.Equal("/progress", await Send("/progress", Notice));
+        Assert.Equal("Started", await Decide(holds: true));
         App.Pass(1);
-        Assert.Null((await Browser.Page("/progress")).QuerySelector(Notice));
+        Assert.Equal("Solid", await Decide(holds: true));
+        Assert.Matches(@"1 of \d+ solid", (await Browser.Page("/practice")).Read(".practice-subjects"));
+        Assert.DoesNotContain(
+            "solid", (await App.CreateClient().Page("/practice")).Read(".practice-subjects"), StringComparison.Ordinal);
+        Assert.Equal("Shaky", await Decide(holds: false));
 
-        await Browser.CompleteTake($"/explain/{Quorum}", Bank.FindSituations(Quorum)!, holds: true);
-        Assert.Equal("Solid", await ReadStanding());
-
-        async Task<string> ReadStanding() => (await Browser.Page($"/guides/{Quorum}")).Read(".topic-header .standing");
-    }
-
-    [Theory, InlineData("missed", true), InlineData("", false)]
-    public async Task Only_a_missed_line_comes_back_tomorrow(string change, bool comesBack)
-    {
-        var student = await Start(20, ("minutes", "45"));
-        student.Misses = _ => false;
-        await Learn(student);
-        while ((await Home()).QuerySelector(".day li:contains('from memory')") is null)
+        async Task<string> Decide(bool holds)
         {
-            App.Pass(1);
-            Assert.NotNull((await Home()).QuerySelector(".day"));
+            await Browser.CompleteTake($"/explain/{Quorum}", Bank.FindSituations(Quorum)!, holds);
+            return (await Browser.Page($"/guides/{Quorum}")).Read(".topic-header .standing");
         }
-
-        var recall = await StudyUntil(student, "/recall");
-        var line = Bank.FindSteps(recall["/guides/".Length..^"/recall".Length])!.Line!;
-        Assert.DoesNotContain(line, (await Browser.Page(recall)).Read("main"), StringComparison.Ordinal);
-        Assert.Equal($"“{line}”", (await Browser.Page($"{recall}?shown=yes")).Read("#take-line"));
-        await Send(recall, "#next-step", ("change", change));
-        Assert.Null((await Browser.Page("/practice")).QuerySelector("a[href$='status=missed']"));
-        App.Pass(1);
-
-        using var tomorrow = await Browser.GetAsync(
-            new Uri(recall, UriKind.Relative), TestContext.Current.CancellationToken);
-        Assert.Equal(comesBack, tomorrow.IsSuccessStatusCode);
     }
 }

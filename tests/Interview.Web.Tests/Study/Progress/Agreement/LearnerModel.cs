@@ -4,20 +4,21 @@ using Interview.Practice.Estimates;
 using Interview.Questions;
 using Interview.Questions.Kinds;
 using Interview.Questions.Kinds.Code;
+using Interview.Questions.Kinds.Drills;
+using Interview.Questions.Kinds.Open;
+using Interview.Questions.Situations;
 
 namespace Interview.Web.Tests.Study.Progress.Agreement;
 
 /// <summary>
-/// The manual's definitions, applied to what the test did. Only the estimate's formula and the list come from the
-/// app: each morning's list, and the one that a quiz's misses lead to.
+/// The manual's definitions, applied to what the test did. Only the formula for the chance at a new question, and each
+/// morning's list, come from the app.
 /// </summary>
 internal sealed class LearnerModel
 {
     private readonly Dictionary<string, bool> _isCorrect = [with(StringComparer.Ordinal)];
-    private readonly List<(DateOnly Day, Question Question, bool IsInQuiz)> _answers = [];
     private readonly Dictionary<(string Question, string Prompt), DateOnly> _seenOn = [];
-    private readonly TopicEstimates _estimates = new();
-    private readonly Dictionary<(string Topic, StepKind Step), DateOnly> _doneOn = [];
+    private readonly TopicEstimates _chances = new();
 
     public DayList MorningList { get; set; } = new(default, []);
 
@@ -25,31 +26,31 @@ internal sealed class LearnerModel
 
     public HashSet<string> DoneExercises { get; } = [with(StringComparer.Ordinal)];
 
+    public HashSet<string> ReadTopics { get; } = [with(StringComparer.Ordinal)];
+
+    /// <summary>Each topic with an answer, by slug.</summary>
+    public Dictionary<string, ExpectedTopic> Topics { get; } = [with(StringComparer.Ordinal)];
+
     public IEnumerable<string> Correct => _isCorrect.Keys.Where(question => _isCorrect[question]);
 
     public IEnumerable<string> Missed => _isCorrect.Keys.Where(question => !_isCorrect[question]);
 
-    /// <summary>The questions that today's reviews still ask.</summary>
-    public IEnumerable<string> Due => Reviews.SelectMany(ListOpenQuestions);
-
-    /// <summary>The number of topics that are still to be reviewed today.</summary>
-    public int ReviewCount => Reviews.Count(lesson => !IsDone(lesson));
-
-    /// <summary>Whether answers are being crammed, which leaves reviews alone.</summary>
+    /// <summary>Whether answers are being crammed, where only a new question counts.</summary>
     public bool IsCramming { get; set; }
 
     public bool IsInQuiz { get; set; }
 
-    /// <summary>The word for each topic with an answer or a solved exercise, by slug.</summary>
-    public Dictionary<string, string> Standings => _estimates.Topics
-        .Union(DoneExercises.Select(name => Bank.FindExercise(name)!.Topic), StringComparer.Ordinal)
-        .ToDictionary(topic => topic, GetStandingWord, StringComparer.Ordinal);
-
-    private IEnumerable<Lesson> Reviews => MorningList[Activity.Reviews]?.Lessons ?? [];
+    public DateOnly Today => MorningList.Day;
 
     private static QuestionBank Bank => ShippedContent.Bank;
 
-    public void StartDay(DayList list) => MorningList = list;
+    /// <summary>Lists the questions that a visit can ask on a topic.</summary>
+    public static IEnumerable<Question> ListAskable(string topic) => Bank.Questions.Where(question =>
+        question is { IsBackground: false } and not (OpenQuestion or CodeQuestion or DrillQuestion)
+        && question.Topic == topic
+        && Bank.Guides.Any(guide => guide.Topic == topic));
+
+    public string GetStanding(string topic) => Topics.GetValueOrDefault(topic)?.Standing ?? "New";
 
     /// <summary>Records an answer, and returns whether it's correct.</summary>
     /// <param name="question">The question, with the values that it was asked with.</param>
@@ -57,18 +58,29 @@ internal sealed class LearnerModel
     {
         var isCorrect = firstTryCredit >= 1;
         _isCorrect[question.Id] = isCorrect;
-        if (question is CodeQuestion)
+        if (question is not (CodeQuestion or OpenQuestion))
         {
-            return isCorrect;
-        }
-
-        Estimate(question, isCorrect, hints);
-        if (!IsCramming)
-        {
-            _answers.Add((MorningList.Day, question, IsInQuiz));
+            var guessChance = Math.Max(QuestionKinds.Get(question).ComputeGuessChance(question), hints > 0 ? 0.5 : 0);
+            Count(question.Topic, (question.Id, question.Prompt.Plain), isCorrect, guessChance);
         }
 
         return isCorrect;
+    }
+
+    /// <summary>Records a decision. In a situation from the bank, it's an answer to that question.</summary>
+    public void Decide(string topic, TakeScript script, bool holds)
+    {
+        var prompt = script.First;
+        var key = Bank.Find(script.Id) is { } question ? (question.Id, question.Prompt.Plain) : (topic, script.Id);
+        var guessChance = prompt.ListCombinations()
+            .Average(options => DecisionJudge.Judge(prompt, options).Holds ? 1 : 0);
+        Count(topic, key, holds, guessChance);
+
+        // The fix has the 30-second answer beside it.
+        if (!holds && prompt.Scenario is not null)
+        {
+            ReadTopics.Add(topic);
+        }
     }
 
     public void Solve(CodeQuestion exercise)
@@ -77,63 +89,58 @@ internal sealed class LearnerModel
         DoneExercises.Add(exercise.Name);
     }
 
-    public void Finish(string topic, StepKind step) => _doneOn[(topic, step)] = MorningList.Day;
-
-    public bool HasRead(string topic) => _doneOn.ContainsKey((topic, StepKind.Read));
-
-    /// <summary>The test never designs or explains, so those items stay undone.</summary>
-    public bool IsDone(DayItem item) => item.Activity switch
+    private void Count(string slug, (string, string) key, bool isCorrect, double guessChance)
     {
-        Activity.Reviews or Activity.NewTopics => item.Lessons.All(IsDone),
-        Activity.Code => DoneExercises.Contains(item.Subjects[0]),
-        Activity.Exam => Sessions.Exists(session => session.IsExam && session.Day == MorningList.Day),
-        _ => false,
-    };
-
-    private void Estimate(Question question, bool isCorrect, int hints)
-    {
-        var key = (question.Id, question.Prompt.Plain);
-        var familiarity = Familiarity.New;
-        if (_seenOn.TryGetValue(key, out var day))
+        var isNew = !_seenOn.TryGetValue(key, out var seenOn);
+        _seenOn[key] = Today;
+        if (!isNew && (seenOn == Today || IsCramming))
         {
-            familiarity = day == MorningList.Day ? Familiarity.SeenToday : Familiarity.SeenEarlier;
+            return;
         }
 
-        _seenOn[key] = MorningList.Day;
-        if (!IsCramming || familiarity == Familiarity.New)
+        _chances.Record(Today, slug, isCorrect, guessChance, isNew ? Familiarity.New : Familiarity.SeenEarlier);
+        var topic = Topics[slug] = Topics.GetValueOrDefault(slug) ?? new ExpectedTopic();
+        topic.Answers.Add((Today, isCorrect));
+        topic.WasPracticed |= !IsInQuiz;
+        if (isCorrect && (isNew || ListAskable(slug).All(IsSeen)))
         {
-            var guessChance = Math.Max(QuestionKinds.Get(question).ComputeGuessChance(question), hints > 0 ? 0.5 : 0);
-            _estimates.Record(MorningList.Day, question.Topic, isCorrect, guessChance, familiarity);
+            topic.ProofDays.Add(Today);
         }
+
+        var isProven = topic.ProofDays is [var first, _, .., var last]
+            && first < last
+            && _chances.GetChance(slug) >= 0.75;
+        topic.Standing = (isCorrect, isProven || topic.Standing == "Solid") switch
+        {
+            (false, _) => "Shaky",
+            (true, true) => "Solid",
+            _ => "Started",
+        };
     }
 
-    private string GetStandingWord(string topic) => _estimates.GetStanding(topic) switch
+    private bool IsSeen(Question question) => _seenOn.Keys.Any(key => key.Question == question.Id);
+}
+
+/// <summary>A topic's answers that count, and its standing after them.</summary>
+internal sealed class ExpectedTopic
+{
+    public List<(DateOnly Day, bool IsCorrect)> Answers { get; } = [];
+
+    /// <summary>The day of each correct answer that counts toward Solid.</summary>
+    public List<DateOnly> ProofDays { get; } = [];
+
+    public string Standing { get; set; } = "New";
+
+    /// <summary>Whether it was answered outside a quiz.</summary>
+    public bool WasPracticed { get; set; }
+
+    /// <summary>The day on which it comes back. A solid topic can wait longer.</summary>
+    public DateOnly BackOn => Answers[^1].Day.AddDays((Answers.Contains((Answers[^1].Day, false)), Standing) switch
     {
-        TopicStanding.Solid when Bank.FindSituations(topic) is null => "Solid",
-        TopicStanding.Shaky => "Shaky",
-        _ => "Started",
-    };
-
-    private bool IsDone(Lesson lesson) => ListOpenQuestions(lesson).Count == 0 && lesson.Steps
-        .Where(step => step.Kind is not (StepKind.Answer or StepKind.Mistake))
-        .All(step => _doneOn.GetValueOrDefault((lesson.Subject, step.Kind)) == MorningList.Day);
-
-    /// <summary>Practice on the topic since the lesson's mistake stands in for a question. A quiz doesn't.</summary>
-    private List<string> ListOpenQuestions(Lesson lesson)
-    {
-        var asked = lesson.Steps.Select(step => step.Question).OfType<string>().ToList();
-        var today = _answers.FindAll(
-            answer => answer.Day == MorningList.Day && answer.Question.Topic == lesson.Subject);
-        if (lesson.Mistake is { } mistake && mistake.Day == MorningList.Day)
-        {
-            today = today[(today.FindIndex(answer => answer.IsInQuiz && answer.Question.Id == mistake.Question) + 1)..];
-        }
-
-        var answered = today.Where(answer => !answer.IsInQuiz || asked.Contains(answer.Question.Id))
-            .Select(answer => answer.Question.Id)
-            .ToHashSet(StringComparer.Ordinal);
-        return [.. asked.Except(answered, StringComparer.Ordinal).Take(asked.Count - answered.Count)];
-    }
+        (true, _) => 1,
+        (_, "Solid") => 7,
+        _ => 2,
+    });
 }
 
 /// <summary>A finished session, with the status of each question. Retries don't count.</summary>

@@ -21,32 +21,36 @@ public sealed class PageAgreementTests(MailingApp app, ITestOutputHelper output)
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Theory, InlineData(null), InlineData(12), InlineData(30)]
-    public async Task All_pages_agree_on_correct_missed_due_read_and_done(int? daysToInterview)
+    public async Task All_pages_agree_on_standings_and_on_what_is_correct_missed_back_read_and_done(int? daysToInterview)
     {
         var random = new Random((Seed * 100) + (daysToInterview ?? 0));
         var (member, email) = await app.Register();
         await SetUp(member.Browser, daysToInterview);
         var learner = new RandomLearner(app, member.Browser, member.Id, random, _model);
-        var pages = new PageAssertions(member.Browser, app.Services.GetRequiredService<QuestionBank>(), _model);
+        var bank = app.Services.GetRequiredService<QuestionBank>();
+        var pages = new PageAssertions(member.Browser, bank, _model) { HasPlan = daysToInterview is not null };
         Func<Task>[] steps =
-            [.. learner.FreeSteps, .. Enumerable.Repeat(learner.FollowList, daysToInterview is null ? 0 : 4)];
+            [.. learner.FreeSteps, .. Enumerable.Repeat(learner.FollowList, daysToInterview is null ? 0 : 2)];
 
         for (var day = 1; day <= StudyDays; day++)
         {
-            _model.StartDay((await app.Services.GetRequiredService<DayReader>().Load(member.Id, Cancel))!.List);
-            await CheckReminder(email);
+            var morning = await LoadDay();
+            _model.MorningList = morning.List;
+            await CheckReminder(email, morning.DueQuestions.Count);
             foreach (var step in steps)
             {
                 await step();
                 output.WriteLine($"Day {day}, {step.Method.Name}: {_model.Correct.Count()} correct, "
-                    + $"{_model.Missed.Count()} missed, {_model.Due.Count()} due, done: "
-                    + string.Join(' ', _model.MorningList.Items.Where(_model.IsDone).Select(item => item.Key)));
-                await pages.CheckAll();
+                    + string.Join(", ", _model.Topics.Values.CountBy(topic => topic.Standing, StringComparer.Ordinal)));
+                await pages.CheckAll(await LoadDay());
             }
 
             random.Shuffle(steps);
             app.Pass(days: random.Next(1, 3));
         }
+
+        async Task<DailyPlan> LoadDay() =>
+            (await app.Services.GetRequiredService<DayReader>().Load(member.Id, Cancel))!;
     }
 
     private async Task SetUp(HttpClient browser, int? daysToInterview)
@@ -60,12 +64,12 @@ public sealed class PageAgreementTests(MailingApp app, ITestOutputHelper output)
         }
     }
 
-    private async Task CheckReminder(string address)
+    private async Task CheckReminder(string address, int count)
     {
         await ActivatorUtilities.CreateInstance<ReviewEmailSender>(app.Services)
             .SendDue(app.Services.GetRequiredService<DayCache>(), Cancel);
 
         var reminder = (await app.Emails()).SingleOrDefault(email => email.Address == address);
-        Assert.Equal($"{_model.ReviewCount}", reminder?.Subject.Split(' ')[2] ?? "0");
+        Assert.Equal($"{count}", reminder?.Subject.Split(' ')[0] ?? "0");
     }
 }

@@ -2,6 +2,7 @@ using System.Globalization;
 using AngleSharp.Dom;
 using Interview.Practice.Coaching;
 using Interview.Questions;
+using Interview.Web.Study.Today;
 using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Study.Progress.Agreement;
@@ -9,9 +10,17 @@ namespace Interview.Web.Tests.Study.Progress.Agreement;
 /// <summary>Compares the figures on each page with the model, and so with those on every other page.</summary>
 internal sealed class PageAssertions(HttpClient browser, QuestionBank bank, LearnerModel model)
 {
-    public async Task CheckAll()
+    public required bool HasPlan { get; init; }
+
+    /// <summary>The topics that Today and Progress count.</summary>
+    private IEnumerable<string> CountedTopics => HasPlan
+        ? bank.Ranking.Where(entry => entry.Rounds.Contains(RoundKind.Distributed)).Select(entry => entry.Topic)
+        : model.Topics.Keys;
+
+    public async Task CheckAll(DailyPlan day)
     {
-        await CheckQuestionsAndSearch();
+        CheckReturns(day);
+        await CheckQuestionsAndSearch(day.DueQuestions.Count);
         await CheckPractice();
         await CheckProgress();
         await CheckSubject();
@@ -35,14 +44,33 @@ internal sealed class PageAssertions(HttpClient browser, QuestionBank bank, Lear
     private static string FormatScore(ExpectedSession session) =>
         $"{session.Questions.Count(status => status == "correct")} of {session.Questions.Count}";
 
-    private async Task CheckQuestionsAndSearch()
+    /// <summary>No topic is back early, and none is left out while the day has three minutes for it.</summary>
+    private void CheckReturns(DailyPlan day)
+    {
+        var back = day.DueQuestions.Select(GetTopic).ToList();
+        Assert.Distinct(back);
+        Assert.All(back, topic => Assert.True(
+            model.Topics[topic] is { Standing: "Shaky", WasPracticed: false }
+                || model.Topics[topic].BackOn <= model.Today,
+            topic));
+        var expected = model.Topics
+            .Where(topic => topic.Value is { WasPracticed: true, Standing: not "Solid" })
+            .Where(topic => topic.Value.BackOn <= model.Today && LearnerModel.ListAskable(topic.Key).Any())
+            .Select(topic => topic.Key);
+        if (back.Count < day.Goal.Minutes / 3)
+        {
+            Assert.Empty(expected.Except(back, StringComparer.Ordinal));
+        }
+    }
+
+    private async Task CheckQuestionsAndSearch(int backCount)
     {
         var page = await browser.Page("/questions");
         (string Status, int Count)[] expected =
         [
             ("solved", model.Correct.Count()),
             ("missed", model.Missed.Count()),
-            ("due", model.Due.Count()),
+            ("due", backCount),
             ("new", bank.Questions.Length - model.Correct.Count() - model.Missed.Count()),
         ];
         foreach (var (status, count) in expected)
@@ -51,31 +79,31 @@ internal sealed class PageAssertions(HttpClient browser, QuestionBank bank, Lear
             var search = await browser.Page($"/search?status={status}");
             Assert.Equal((status, count), (status, ReadCount(search, "#results .count")));
         }
-
-        Assert.Equal(model.ReviewCount, ReadCount(page, "header .due"));
     }
 
     private async Task CheckPractice()
     {
         var page = await browser.Page("/practice");
-        Assert.Equal(model.Missed.Count(), ReadCount(page, ".lead a[href$='status=missed']"));
-        Assert.Equal(model.ReviewCount, ReadCount(await browser.Page("/practice/due"), ".due"));
+        Assert.Equal(model.Missed.Any(), page.QuerySelector(".lead a[href$='status=missed']") is not null);
     }
 
     private async Task CheckProgress()
     {
-        var page = await browser.Page("/progress?show=topics");
-        var standings = page.QuerySelectorAll(".subject li a:has(.standing)").Select(link => KeyValuePair.Create(
-            link.GetAttribute("href")!["/guides/".Length..], ReadStanding(link)));
-
-        // While the main quiz is all there is, its parts stand in for the subjects.
-        if (page.QuerySelector(".totals") is not null)
+        var page = await browser.Page("/progress");
+        Assert.Equal(
+            CountedTopics.Select(topic => $"{topic} {model.GetStanding(topic)}").Order(StringComparer.Ordinal),
+            page.ReadStandings().Select(topic => $"{topic.Key} {topic.Value}").Order(StringComparer.Ordinal));
+        Assert.Equal(model.Topics.Count, page.QuerySelectorAll("#subjects li").Length);
+        foreach (var (slug, topic) in model.Topics)
         {
+            var row = page.QuerySelector($"#subjects li:has([href='/guides/{slug}'])")!;
+            Assert.Equal((slug, topic.Standing), (slug, ReadStanding(row)));
             Assert.Equal(
-                model.Standings.OrderBy(topic => topic.Key, StringComparer.Ordinal),
-                standings.OrderBy(topic => topic.Key, StringComparer.Ordinal));
+                topic.Answers.Select(answer => answer.IsCorrect),
+                row.QuerySelectorAll(".marks i").Select(mark => !mark.HasAttribute("data-missed")));
         }
 
+        page.AssertAgreesWithItself();
         Assert.Equal(model.DoneExercises.Count, page.QuerySelectorAll(".score-row[data-kind=Code]").Length);
         var quizzes = model.Sessions.Where(
             session => !session.Url.StartsWith("/quiz/practice/", StringComparison.Ordinal));
@@ -93,32 +121,32 @@ internal sealed class PageAssertions(HttpClient browser, QuestionBank bank, Lear
         foreach (var topic in bank.Topics.Where(topic => topic.Subject == subject).Select(topic => topic.Slug))
         {
             var row = page.QuerySelector($".topic-row:has([href='/guides/{topic}'])")!;
-            Assert.Equal(model.HasRead(topic), row.QuerySelector(".step-marks i")!.HasAttribute("data-on"));
-            Assert.Equal(model.Standings.GetValueOrDefault(topic, "New"), ReadStanding(row));
+            Assert.Equal(model.ReadTopics.Contains(topic), row.QuerySelector(".step-marks i")!.HasAttribute("data-on"));
+            Assert.Equal(model.GetStanding(topic), ReadStanding(row));
         }
     }
 
     private async Task CheckToday()
     {
         var page = await browser.Page("/");
-        var items = model.MorningList.Items;
-        if (items.All(model.IsDone))
+        if (page.QuerySelector(".day") is not { } list)
         {
-            Assert.NotNull(page.QuerySelector(".day-end"));
             return;
         }
 
-        var rows = page.QuerySelectorAll(".day li");
-        Assert.Equal(items.Length, rows.Length);
-        foreach (var (item, row) in items.Zip(rows))
-        {
-            Assert.Equal((item.Key, model.IsDone(item)), (item.Key, row.GetAttribute("data-state") == "done"));
-            if (item.Activity == Activity.Reviews)
-            {
-                var left = model.ReviewCount;
-                Assert.Equal(left, ReadCount(row, left < item.Subjects.Length ? "p" : ".mark + *"));
-            }
-        }
+        Assert.Equal(
+            CountedTopics.CountBy(model.GetStanding, StringComparer.Ordinal)
+                .Select(count => $"{count.Key} {count.Value}")
+                .Order(StringComparer.Ordinal),
+            page.QuerySelectorAll(".counts .standing")
+                .Select(count => $"{count.GetAttribute("data-standing")} {ReadText(count).Split(' ')[0]}")
+                .Order(StringComparer.Ordinal));
+
+        // Besides topics, the test does only the day's exercise.
+        var isCoded = model.MorningList[Activity.Code] is { } code && model.DoneExercises.Contains(code.Subjects[0]);
+        var done = list.QuerySelectorAll("li[data-done]").Select(ReadText)
+            .Where(title => !title.Contains("topic", StringComparison.OrdinalIgnoreCase));
+        Assert.Equal(isCoded ? 1 : 0, done.Count());
     }
 
     private async Task CheckLatestResult()

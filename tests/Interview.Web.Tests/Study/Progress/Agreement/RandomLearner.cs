@@ -2,9 +2,9 @@ using Interview.Practice.Coaching;
 using Interview.Questions;
 using Interview.Questions.Kinds.SingleChoice;
 using Interview.Web.Library.Answering;
-using Interview.Web.Study.Today;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
+using Interview.Web.Tests.Study.Explain;
 using Interview.Web.Tests.Study.Today;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -17,35 +17,53 @@ internal sealed class RandomLearner(App app, HttpClient browser, Guid user, Rand
     private readonly RandomSessionPlayer _player = new(app.Services, user, random, model);
 
     /// <summary>What a learner can do without opening today's list, which would start a plan.</summary>
-    public Func<Task>[] FreeSteps => [TakeQuiz, Practice, AnswerStandalone, Read, SolveExercise];
+    public Func<Task>[] FreeSteps => [TakeQuiz, Practice, AnswerStandalone, Decide, Decide, Read, SolveExercise];
 
-    /// <summary>Opens the next item with lessons, and works through it up to its first question.</summary>
+    /// <summary>Does ten minutes of today's topics, if the day has any left.</summary>
     public async Task FollowList()
     {
-        var item = model.MorningList.Items.FirstOrDefault(candidate => !model.IsDone(candidate) && candidate.Activity
-            is Activity.Reviews or Activity.NewTopics);
-        if (item is null)
+        const string Start = "form:has([value=open-Topics])";
+        if ((await browser.Page("/")).QuerySelector(Start) is null)
         {
             return;
         }
 
-        var url = await Submit("/", "form[action='/today/open']", ("item", item.Key));
-        if (url.StartsWith("/today/mistakes/", StringComparison.Ordinal))
+        var url = await Submit("/", Start);
+        while (url != "/today/summary")
         {
-            url = await Submit(url, "#next-step");
+            url = await DoStep(url);
+        }
+    }
+
+    private async Task<string> DoStep(string url)
+    {
+        if (url.StartsWith("/explain/", StringComparison.Ordinal))
+        {
+            return await DecideOn(url["/explain/".Length..]);
         }
 
-        while (url.Split('/') is [_, "guides", var subject, var name, var step])
+        if (url.StartsWith("/questions/", StringComparison.Ordinal))
         {
-            url = await Submit(url, "#next-step");
-            model.Finish($"{subject}/{name}", Enum.Parse<StepKind>(step, ignoreCase: true));
+            var isRight = random.Next(3) > 0;
+            await browser.AnswerAt(url, _bank.FindAt(url), isRight);
+            model.Answer(_bank.FindAt(url), isRight ? 1 : 0);
+        }
+        else if (url.Split('/') is [_, "guides", var subject, var name, "read"])
+        {
+            model.ReadTopics.Add($"{subject}/{name}");
         }
 
-        if (url.Split('?')[0].Split('/', 3) is [_, "questions", var id])
-        {
-            await browser.Answer(id, ("help", "reveal"));
-            model.Answer(_bank.Find(id)!.Draw(0), firstTryCredit: 0);
-        }
+        return await Submit(url, "#next-step");
+    }
+
+    /// <summary>Decides on one of a few topics, so that they become solid, and their situations repeat.</summary>
+    private Task Decide() => DecideOn(Pick(["replication/quorum", "consensus/zab"]));
+
+    private async Task<string> DecideOn(string topic)
+    {
+        var (url, situations, holds) = ($"/explain/{topic}", _bank.FindSituations(topic)!, random.Next(5) > 0);
+        model.Decide(topic, await browser.FindScript(url, situations), holds);
+        return await browser.CompleteTake(url, situations, holds);
     }
 
     private async Task TakeQuiz()
@@ -53,7 +71,6 @@ internal sealed class RandomLearner(App app, HttpClient browser, Guid user, Rand
         model.IsInQuiz = true;
         await _player.Play(await browser.StartQuiz(Pick(_bank.Quizzes).Slug, Pick(["exam", "practice"])));
         model.IsInQuiz = false;
-        await PlanAgain();
     }
 
     private async Task Practice()
@@ -66,10 +83,10 @@ internal sealed class RandomLearner(App app, HttpClient browser, Guid user, Rand
         model.IsCramming = false;
     }
 
-    /// <summary>Answers on a question's own page, preferring a review that's due.</summary>
+    /// <summary>Answers on a question's own page, preferring a mistake.</summary>
     private async Task AnswerStandalone()
     {
-        var question = model.Due.Select(_bank.Find).FirstOrDefault(IsFixedChoice)
+        var question = model.Missed.Select(_bank.Find).FirstOrDefault(IsFixedChoice)
             ?? Pick(_bank.Questions.Where(IsFixedChoice));
         var isRight = random.Next(3) > 0;
         var hints = random.Next(3);
@@ -92,33 +109,13 @@ internal sealed class RandomLearner(App app, HttpClient browser, Guid user, Rand
         model.Solve(exercise);
     }
 
-    /// <summary>Presses Continue on a topic's page, preferring one on today's list.</summary>
+    /// <summary>Presses Continue on a topic's page.</summary>
     private async Task Read()
     {
-        var topic = model.MorningList[Activity.Reviews]?.ToRead.FirstOrDefault() ?? Pick(_bank.Guides).Topic;
+        var topic = Pick(_bank.Guides).Topic;
         await Submit($"/guides/{topic}", ".topic-header form");
-
-        // Without a plan, only the first reading has a date.
-        if ((await LoadDay()).Plan is not null || !model.HasRead(topic))
-        {
-            model.Finish(topic, StepKind.Read);
-        }
+        model.ReadTopics.Add(topic);
     }
-
-    /// <summary>Plans the list from earlier days and today's quizzes. Nothing else today may change it.</summary>
-    private async Task PlanAgain()
-    {
-        var day = await LoadDay();
-        var history = day.History with
-        {
-            Answers = [.. day.History.Answers.Where(answer => answer.Day < day.Date || answer.IsInQuiz)],
-            Deeds = [.. day.History.Deeds.Where(deed => deed.Day < day.Date)],
-        };
-        model.MorningList = Coach.Plan(day.Syllabus, day.Goal, history, day.Date).List;
-    }
-
-    private async Task<DailyPlan> LoadDay() =>
-        (await app.Services.GetRequiredService<DayReader>().Load(user, TestContext.Current.CancellationToken))!;
 
     private async Task<string> Submit(string page, string form, params (string Name, string Value)[] fields)
     {
