@@ -45,7 +45,7 @@ async function findFallback(request) {
     return `/practice/offline?item=${encodeURIComponent(name.slice("open-".length))}`;
   }
 
-  return name === "continue" || new URL(request.url).pathname === "/" ? offlinePage : "/practice/offline";
+  return ["start-practice", "practice-list"].includes(name) ? "/practice/offline" : offlinePage;
 }
 
 // Pages ask for what should be saved now, and hear whether it is.

@@ -48,6 +48,7 @@ internal static class KnownMeasurements
         ("matching", (_, cancel) => MatchingSpeed.Measure(cancel)),
         ("pairing", PairingSpeed.Measure),
         ("today", YearOfAnswers.MeasureToday),
+        ("clicks", VisitSpeed.Measure),
         ("year", YearOfAnswers.Measure),
         ("simulation", SimulationSpeed.Measure),
         ("checker", PorcupineComparison.Measure),

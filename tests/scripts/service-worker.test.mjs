@@ -34,7 +34,9 @@ function startWorker({ version = "1.0.0.0", caches = createCaches(), setTimeout 
   const listeners = {};
   const scope = {
     URL,
-    Response,
+    Response: class extends Response {
+      static redirect = (url, status) => Response.redirect(toUrl(url), status);
+    },
     caches,
     setTimeout,
     location: toUrl(`/service-worker.js?v=${version}`),
@@ -65,7 +67,16 @@ function startWorker({ version = "1.0.0.0", caches = createCaches(), setTimeout 
     await new Promise((waitUntil) => listeners.activate({ waitUntil }));
   }
 
-  return { request, get, install, scope };
+  // Posts a form without a connection, and returns where the worker sends the browser.
+  async function post(path, name) {
+    scope.fetch = offline;
+    const request = new Request(toUrl(path), { method: "POST", body: new URLSearchParams({ _handler: name }) });
+    Object.defineProperty(request, "mode", { value: "navigate" });
+    const response = await new Promise((respondWith) => listeners.fetch({ request, respondWith }));
+    return response.headers.get("location");
+  }
+
+  return { request, get, post, install, scope };
 }
 
 // A page as version 1.0 saved it, with its script at the root, and the same page today.
@@ -119,6 +130,19 @@ test("the saved page is shown instead of a server error", async () => {
 test("a server error is shown if nothing is saved", async () => {
   assert.equal(await startWorker().get("/guides", respond("Unavailable", 503)), "Unavailable");
 });
+
+for (const [path, name, fallback] of [
+  ["/", "open-Topics", "/practice/offline?item=Topics"],
+  ["/", "end-day", "/offline"],
+  ["/practice", "start-practice", "/practice/offline"],
+  ["/guides/replication/quorum", "practice-list", "/practice/offline"],
+  ["/guides/replication/quorum", "continue", "/offline"],
+  ["/guides/replication/quorum", "topic-replication/quorum", "/offline"],
+]) {
+  test(`without a connection, the form ${name} leads to ${fallback}`, async () => {
+    assert.equal(await startWorker().post(path, name), toUrl(fallback).href);
+  });
+}
 
 for (const version of ["1.0.0.0", "1.1.0.0"]) {
   test(`an update to ${version} saves pages again with their moved files, and leaves one cache`, async () => {

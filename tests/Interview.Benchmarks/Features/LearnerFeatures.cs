@@ -1,5 +1,6 @@
 using Interview.Benchmarks.Circuits;
 using Interview.Benchmarks.Learners;
+using Interview.Benchmarks.Measurements;
 using Interview.Questions;
 
 namespace Interview.Benchmarks.Features;
@@ -37,9 +38,7 @@ internal sealed class LearnerFeatures(Visitor visitor, QuestionBank bank, Cancel
     /// <summary>Gives the learner a plan, unfinished mocks, and days of answers, and then times each feature.</summary>
     public async Task<FeatureTimes> Time(BulkDatabase database, YearOfPractice practice, Size size)
     {
-        var date = $"{DateTime.UtcNow.AddDays(30):yyyy-MM-dd}";
-        var plan = await visitor.Load("/plans/interview", cancel);
-        await visitor.Submit(plan, "/plans/interview", new() { ["_handler"] = "plan", ["date"] = date }, cancel);
+        await YearOfAnswers.StartPlan(visitor, cancel);
         foreach (var mock in bank.Mocks.Where(mock => mock.IsDesign).Take(size.Mocks))
         {
             await AskInMock(await StartMock(mock.Slug));
@@ -65,10 +64,11 @@ internal sealed class LearnerFeatures(Visitor visitor, QuestionBank bank, Cancel
         var practice = await visitor.Load("/practice", cancel);
         await _times.Add("start the quiz", () => visitor.StartQuiz("practice", cancel));
         await _times.Add("start to practice", () => visitor.SubmitForm(practice, "start-practice", [], cancel));
-        await _times.AddOnce("open Explain, and answer", async () =>
+        await _times.AddOnce("open Explain, and decide", async () =>
         {
             var take = await visitor.Load("/explain/replication/quorum", cancel);
-            await visitor.SubmitForm(take, "\"step\"", [("text", "Four and two.")], cancel).Showing("Commit");
+            (string, string)[] decision = [("act", "answer"), ("control-0", "3"), ("control-1", "1")];
+            await visitor.SubmitForm(take, "\"step\"", decision, cancel).Showing("See a strong answer");
         });
 
         LivePage mock = null!;

@@ -45,11 +45,16 @@ internal static class YearOfAnswers
     /// <summary>Creates a learner whose interview is in 30 days, and returns their cookies.</summary>
     public static async Task<string> StartPlan(AppProcess app, CancellationToken cancel)
     {
-        var date = DateTime.UtcNow.AddDays(30).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
         using var visitor = new Visitor(app.Address);
+        await StartPlan(visitor, cancel);
+        return visitor.CookieHeader;
+    }
+
+    public static async Task StartPlan(Visitor visitor, CancellationToken cancel)
+    {
+        var date = DateTime.UtcNow.AddDays(30).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
         var form = await visitor.Load("/plans/interview", cancel);
         await visitor.Submit(form, "/plans/interview", new() { ["_handler"] = "plan", ["date"] = date }, cancel);
-        return visitor.CookieHeader;
     }
 
     /// <summary>Today's list of learners with a year of answers each, whose interview is in 30 days.</summary>
@@ -79,7 +84,7 @@ internal static class YearOfAnswers
         }
     }
 
-    private static Figure Of(string name, List<double> times) => new(
+    public static Figure Of(string name, List<double> times) => new(
         name,
         $"median {times.Quantile(0.5):0} ms, p95 {times.Quantile(0.95):0} ms");
 

@@ -1,6 +1,8 @@
+using System.Collections.Immutable;
 using System.Reflection;
 using System.Text.RegularExpressions;
 using Interview.Data.Accounts;
+using Interview.Data.Explain;
 using Interview.Data.Hiring;
 using Interview.Data.Hiring.Api;
 using Interview.Data.Hiring.Assessing;
@@ -18,11 +20,18 @@ using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Visitors;
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Pages;
+using Interview.Mocks.Explain;
 using Interview.Mocks.Sessions;
+using Interview.Mocks.Solo;
+using Interview.Practice.Coaching;
+using Interview.Practice.Estimates;
 using Interview.Questions;
 using Interview.Questions.Kinds.Open;
+using Interview.Questions.Situations;
 using Interview.Web.Shared.Controls;
+using Interview.Web.Study.Explain;
 using Interview.Web.Study.Today;
+using Interview.Web.Study.Topics;
 using Interview.Web.Tests.Hiring.Assessing;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Identity;
@@ -55,7 +64,6 @@ internal sealed partial class Tour(IServiceProvider services)
         ["/designs/{}/challenge"] = ["/designs/video-streaming/challenge"],
         ["/docs/{}"] = ["/docs/practice"],
         ["/emails/off/{}"] = [$"/emails/off/{Missing}"],
-        ["/explain/{}/{}"] = ["/explain/replication/quorum", "/explain/consensus/flp"],
         ["/guides/{}"] = ["/guides/replication"],
         ["/guides/{}/{}"] = ["/guides/replication/lag"],
         ["/guides/{}/{}/{}"] = ["/guides/replication/quorum/read", "/guides/replication/quorum/break"],
@@ -90,6 +98,8 @@ internal sealed partial class Tour(IServiceProvider services)
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
+    private DateOnly Today => TimeText.ToStudyDay(GetService<TimeProvider>().GetUtcNow());
+
     public static string EmailOf(string role) => $"{role.ToLowerInvariant()}@example.org";
 
     public static async Task<Tour> Prepare(IServiceProvider services)
@@ -97,6 +107,8 @@ internal sealed partial class Tour(IServiceProvider services)
         var tour = new Tour(services);
         tour._owner = await tour.Register(Owner);
         await tour.Practice();
+        await tour.Explain();
+        await tour.FinishSitting();
         await tour.Rehearse();
         await tour.MeetPartner();
         await tour.CreateTeam();
@@ -145,13 +157,50 @@ internal sealed partial class Tour(IServiceProvider services)
         _samples["/quiz/{}/{}/review/{}"] = [$"/quiz/{QuizPage.Slug}/{over}/review/1"];
         var missed = Repository.Bank.Find("replication/quorum-two-down")!;
         await GetService<PracticeCards>().Answer(_owner, missed, new CardAnswer("1", 0), Cancel);
-        var today = PlanLog.FormatDate(TimeText.ToStudyDay(GetService<TimeProvider>().GetUtcNow()));
-        _samples["/today/mistakes/{}/{}"] = [$"/today/mistakes/{missed.Id}?day={today}"];
+        _samples["/today/mistakes/{}/{}"] = [$"/today/mistakes/{missed.Id}?day={PlanLog.FormatDate(Today)}"];
         _samples["/quiz/{}/{}"] = [await Start(Open, QuizMode.Practice), await Start(Number, QuizMode.Exam)];
         var own = Written();
         Assert.Equal(new Done(), await GetService<OwnQuestions>().Add(
             _owner, [own], new Dictionary<string, ReadOnlyMemory<byte>>(), Cancel));
         _samples["/questions/own/{}"] = [$"/questions/{own.Id}"];
+    }
+
+    /// <summary>Adds a sample of each of its screens, and of a pushback without a run.</summary>
+    private async Task Explain()
+    {
+        var broke = await Decide("concurrency/write-skew", [0, 0]);
+        _samples["/explain/{}/{}"] =
+        [
+            "/explain/load/cache-aside",
+            ExplainUrls.Get(broke),
+            ExplainUrls.GetFixUrl(broke),
+            ExplainUrls.Get(await Decide("replication/quorum", [3, 1])),
+            ExplainUrls.Get(await Decide("consensus/flp", options: null)),
+            ExplainUrls.Get(await Decide("concurrency/race-condition", [1, 0], "One statement checks and writes.")),
+        ];
+    }
+
+    /// <summary>Stores a decision in a topic's first situation, and any words that answer its pushback.</summary>
+    /// <param name="options">Null for a decision that works.</param>
+    private async Task<Take> Decide(string topic, ImmutableArray<int>? options, string? words = null)
+    {
+        var before = new Take(topic, GetService<TopicCatalog>().Find(topic)!.Situations[0], Counts: true);
+        var chosen = options ?? DecisionJudge.FindSolution(before.Script.First, [])!.Options;
+        var take = new TakeHandler(before, new(StepAction.Answer, before.Version) { Options = chosen }).Handle();
+        if (words is not null)
+        {
+            take = new TakeHandler(take, new(StepAction.Answer, take.Version) { Texts = [words] }).Handle();
+        }
+
+        return take with { Id = await GetService<Takes>().TrySave(_owner, before, take, Today) };
+    }
+
+    /// <summary>Without a finished sitting, its summary would lead to the home page.</summary>
+    private async Task FinishSitting()
+    {
+        var visit = new Visit("concurrency/race-condition", VisitReason.New, TopicStanding.New) { Sitting = 1 };
+        var day = await GetService<DayReader>().Load(_owner, Cancel);
+        await GetService<PlanLogWriter>().SaveVisits(day!, new DayVisits([visit]));
     }
 
     /// <summary>Starts a one-question quiz and returns its URL.</summary>

@@ -43,20 +43,24 @@ public sealed class DataFormatTests(Chromium chromium, ProviderTests.ConnectedAp
         }
     }
 
-    /// <summary>A visitor finishes a take whose first decision breaks.</summary>
+    /// <summary>A visitor makes a decision that works and answers the pushback, and makes one that breaks.</summary>
     private async Task Explain()
     {
-        await Page.GotoAsync("/explain/replication/quorum");
-        await Page.GetByLabel("Your words").FillAsync("Write to two, and read from two.");
-        await Page.GetByText("I've answered").ClickAsync();
-        await Page.Locator("[name=control-0][value='1']").CheckAsync();
-        await Page.Locator("[name=control-1][value='1']").CheckAsync();
-        foreach (var button in new[] { "Commit", "Show me", "Continue", "I said none of these" })
-        {
-            await Page.Locator(".question-actions").GetByText(button).Filter(new() { Visible = true }).ClickAsync();
-        }
+        await Decide(write: 4, read: 2);
+        await Page.GetByLabel("Your words").FillAsync("Write to four, and read from two.");
+        await new QuizPage(Page).Press("See a strong answer");
+        await Expect(Page.Locator(".answer-comparison")).ToBeVisibleAsync();
 
-        await Expect(Page.Locator(".take-result")).ToBeVisibleAsync();
+        await Decide(write: 2, read: 2);
+        await Expect(Page.Locator("h1")).ToHaveTextAsync("That breaks.");
+    }
+
+    private async Task Decide(int write, int read)
+    {
+        await Page.GotoAsync("/explain/replication/quorum");
+        await Page.Locator("[name=control-0]").Nth(write - 1).CheckAsync();
+        await Page.Locator("[name=control-1]").Nth(read - 1).CheckAsync();
+        await new QuizPage(Page).Press("Run it");
     }
 
     /// <summary>A visitor answers a question on its own page, and starts and stops a study plan.</summary>

@@ -31,6 +31,8 @@ internal static class PublicPages
         "/guides/replication/lag",
         "/guides/replication/quorum/read",
         "/guides/replication/quorum/break",
+        "/explain/replication/quorum",
+        "/explain/consensus/flp",
         "/lookup",
         "/lookup/numbers-to-know",
         "/speak/design/chat/sizing",

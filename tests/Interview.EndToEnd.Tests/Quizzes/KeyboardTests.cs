@@ -60,7 +60,7 @@ public sealed class KeyboardTests(Chromium chromium, AppProcess app) : BrowserTe
 
         await Expect(Page.Locator(".score")).ToContainTextAsync("of 10");
         await Page.GotoAsync("/progress");
-        await Expect(Page.GetByRole(AriaRole.Heading, new() { Name = "Your latest answers" })).ToBeVisibleAsync();
+        await Expect(Page.Locator(".subject-scores .marks i")).ToHaveCountAsync(10);
     }
 
     [Fact]

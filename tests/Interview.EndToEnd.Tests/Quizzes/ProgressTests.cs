@@ -24,16 +24,15 @@ public sealed class ProgressTests(Chromium chromium, AppProcess app) : BrowserTe
     }
 
     [Fact]
-    public async Task A_subjects_topics_are_folded_away_only_on_a_phone()
+    public async Task A_subjects_line_opens_to_its_topics_by_keyboard()
     {
+        await (await QuizPage.Start(Page)).Check(0);
         await Page.GotoAsync("/progress");
-        var topic = Page.GetByRole(AriaRole.Link, new() { Name = "Fencing tokens" });
-        await Expect(topic).ToBeVisibleAsync();
-
-        await Page.SetViewportSizeAsync(390, 844);
-
+        var topic = Page.Locator(".subject-scores li a");
         await Expect(topic).ToBeHiddenAsync();
-        await Page.Locator(".subject summary").First.PressAsync("Enter");
+
+        await Page.Locator(".subject-scores summary").PressAsync("Enter");
+
         await Expect(topic).ToBeVisibleAsync();
     }
 }

@@ -24,8 +24,9 @@ public sealed class QuizAccessibilityTests(Chromium chromium, AppProcess app) : 
         await Expect(Page.Locator(".score")).ToBeVisibleAsync();
         await Page.EvaluateAsync("document.querySelectorAll('details').forEach(one => one.open = true)");
         await RunAxe("result");
-        await Page.GotoAsync("/progress?show=topics");
-        await Expect(Page.Locator(".subject li").First).ToBeVisibleAsync();
+        await Page.GotoAsync("/progress");
+        await Page.Locator(".subject-scores summary").First.ClickAsync();
+        await Expect(Page.Locator(".subject-scores li").First).ToBeVisibleAsync();
         await RunAxe("progress");
         Report();
     }

@@ -57,8 +57,7 @@ public sealed class DictationTests(Chromium chromium, AppProcess app) : BrowserT
     {
         await Page.AddInitScriptAsync(Recognizer);
         await Page.Clock.InstallAsync();
-        await Page.GotoAsync("/explain/replication/quorum");
-        await Page.UntilReady();
+        await OpenPushback();
         await Press("Use my microphone");
         await Expect(Page.Locator("#voice-goes")).ToBeVisibleAsync();
         await Press("Turn on microphone");
@@ -87,20 +86,25 @@ public sealed class DictationTests(Chromium chromium, AppProcess app) : BrowserT
     /// <summary>Sends the answer, and goes on to the screen that shows its words.</summary>
     private async Task<ILocator> Send()
     {
-        await Press("I've answered");
-        await Page.Locator("[name=control-0][value='0']").CheckAsync();
-        await Page.Locator("[name=control-1][value='0']").CheckAsync();
-        await Press("Commit");
-        await Press("Show me");
-        await Press("Continue");
+        await Press("See a strong answer");
         return Page.Locator(".own-words .typed");
+    }
+
+    /// <summary>Makes a decision that works, after which the interviewer wants a spoken answer.</summary>
+    private async Task OpenPushback()
+    {
+        await Page.GotoAsync("/explain/replication/quorum");
+        await Page.Locator("[name=control-0][value='3']").CheckAsync();
+        await Page.Locator("[name=control-1][value='1']").CheckAsync();
+        await Press("Run it");
+        await Expect(Page.Locator("spoken-answer:defined")).ToBeVisibleAsync();
+        await Page.UntilReady();
     }
 
     private async Task Dictate(string heard, string said)
     {
         await Page.AddInitScriptAsync(Recognizer);
-        await Page.GotoAsync("/explain/replication/quorum");
-        await Page.EvaluateAsync("customElements.whenDefined('spoken-answer').then(() => {})");
+        await OpenPushback();
         await Press("Use my microphone");
         await Press("Turn on microphone");
         await Expect(Page.Locator("[data-listening]")).ToBeAttachedAsync();

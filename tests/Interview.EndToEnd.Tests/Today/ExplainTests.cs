@@ -12,35 +12,46 @@ public sealed partial class ExplainTests(Chromium chromium, AppProcess app)
     private const string Url = "/explain/replication/quorum";
 
     [Fact]
-    public async Task A_take_can_be_passed_by_keyboard()
+    public async Task A_decision_that_works_and_its_pushback_are_answered_by_keyboard()
     {
         await Page.GotoAsync(Url);
 
-        await PressAt("How many replicas", "Enter");
-        await PressAt("So what do you decide?", "Tab", "ArrowLeft", "ArrowLeft", "Tab", "ArrowRight", "Enter");
-        await PressAt("That holds.", "Enter");
-        await PressAt("What do you set now?", "Tab", "ArrowRight", "Tab", "ArrowRight", "Enter");
-        await PressAt("That doesn't hold.", "Enter");
-        await PressAt("Here's what holds.", "Enter");
-        await PressAt("Which of these did you say", "1", "2", "3", "Enter");
+        await PressAt("How many replicas", "Tab", "ArrowLeft", "ArrowLeft", "Tab", "ArrowRight", "Enter");
+        await PressAt("That works.", "Enter");
 
-        await Expect(Page.Locator("h1")).ToHaveTextAsync("You can explain this.");
+        await Expect(Page.Locator(".answer-comparison h2")).ToHaveTextAsync("A strong answer");
+    }
+
+    [Fact]
+    public async Task A_decision_that_breaks_is_fixed_by_keyboard()
+    {
+        await Page.GotoAsync(Url);
+        await PressAt("How many replicas", "Tab", "ArrowLeft", "ArrowLeft", "Tab", "Space", "Enter");
+        await PressAt("That breaks.", "Enter");
+        await PressAt("The 30-second answer");
+
+        await Page.Locator("[name=control-1]:checked").PressAsync("ArrowRight");
+
+        await Expect(Page.Locator(".fix")).ToHaveTextAsync("That works.");
+        await Expect(Page.Locator("[name=control-1][value='1']")).ToBeFocusedAsync();
+        await Page.Keyboard.PressAsync("Enter");
+        await PressAt("Answer · Quorums");
     }
 
     [Fact]
     public async Task A_decision_whose_run_was_shown_survives_a_killed_server()
     {
         await Page.GotoAsync(Url);
-        await PressAt("How many replicas", "Enter");
-        await PressAt("So what do you decide?", "Tab", "Space", "Tab", "Space", "Enter");
+        await PressAt("How many replicas", "Tab", "Space", "Tab", "Space", "Enter");
         await Expect(Page.Locator("scenario-widget[data-outcome=breaks]")).ToBeVisibleAsync();
+        var address = Page.Url;
 
         await Page.GotoAsync("about:blank");
         await App.Kill();
         await App.Start();
-        await Page.GotoAsync(Url);
+        await Page.GotoAsync(address);
 
-        await Expect(Page.Locator("h1")).ToHaveTextAsync("What would you change?");
+        await PressAt("That breaks.", "Enter");
         await Expect(Page.Locator(".take-input :checked[value='0']")).ToHaveCountAsync(2);
     }
 
@@ -48,11 +59,10 @@ public sealed partial class ExplainTests(Chromium chromium, AppProcess app)
     public async Task A_waiting_card_of_a_race_shares_the_rows_of_its_board()
     {
         await Page.GotoAsync("/explain/concurrency/write-skew");
-        await Page.GetByText("I've answered").ClickAsync();
         await Page.GetByLabel("Read Committed").CheckAsync();
         await Page.GetByLabel("Every row that it counts").CheckAsync();
 
-        await Page.GetByRole(AriaRole.Button, new() { Name = "Commit" }).ClickAsync();
+        await Page.GetByRole(AriaRole.Button, new() { Name = "Run it" }).ClickAsync();
 
         await Expect(Page.Locator(".race-card:has(.race-wait)")).ToHaveCSSAsync("grid-template-rows", SubgridRegex());
     }
@@ -63,6 +73,7 @@ public sealed partial class ExplainTests(Chromium chromium, AppProcess app)
     private async Task PressAt(string heading, params string[] keys)
     {
         await Expect(Page.GetByRole(AriaRole.Heading, new() { Name = heading })).ToBeFocusedAsync();
+        await Page.UntilReady();
         foreach (var key in keys)
         {
             await Page.Keyboard.PressAsync(key);

@@ -25,6 +25,7 @@ public sealed class FirstMinutesTests(Chromium chromium, BuiltAppProcess app)
         Assert.Empty(await Axe.Findings(Page, "today's plan"));
         await Page.GetByRole(AriaRole.Button, new() { Name = "Start", Exact = true }).ClickAsync();
 
+        await new QuizPage(Page).Press("Teach me first");
         await Expect(Page.Locator("h1")).ToHaveTextAsync("The 30-second answer");
         Assert.Empty(await Axe.Findings(Page, "the step Read in the day's frame"));
         await new QuizPage(Page).Press("Continue");
@@ -38,7 +39,7 @@ public sealed class FirstMinutesTests(Chromium chromium, BuiltAppProcess app)
         await Page.GetByRole(AriaRole.Link, new() { Name = "Back to today's plan" }).ClickAsync();
         await Page.GetByRole(AriaRole.Button, new() { Name = "Continue", Exact = true }).ClickAsync();
 
-        await Expect(Page.Locator(".quiz-bar")).ToContainTextAsync("1 of");
+        await Expect(Page.Locator(".quiz-bar")).ToContainTextAsync("8 min left");
         await Page.GotoAsync("/plans/interview");
         await Expect(Page.Locator(".interview-days summary")).ToHaveCountAsync(10);
         Assert.Empty(await Axe.Findings(Page, "the plan"));

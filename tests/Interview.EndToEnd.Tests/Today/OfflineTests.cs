@@ -164,36 +164,25 @@ public sealed class OfflineTests(Chromium chromium, AppProcess app)
     }
 
     [Fact]
-    public async Task With_the_server_killed_todays_guides_and_questions_are_done_and_checked_off_later()
+    public async Task With_the_server_killed_todays_questions_are_answered_and_count_later()
     {
         await MakePlan();
         await Page.WaitUntilSaved("/practice/offline", "Read a design");
         await Page.ReloadAsync();
         await Page.WaitUntilSaved("/", "Read a design");
-        var unread = Page.Locator("offline-copy[href^='/guides/']");
-        var guides = await unread.EvaluateAllAsync<string[]>("all => all.map(copy => copy.getAttribute('href'))");
-        foreach (var guide in guides)
-        {
-            await Page.WaitUntilSaved(guide);
-        }
+        int count;
 
         Visitor.ExpectLostServer();
         await App.Kill();
         try
         {
-            await Page.Locator("[name=item][value=ReadDesign]").ClickAsync();
+            await Page.GetByRole(AriaRole.Button, new() { Name = "Read a design" }).ClickAsync();
             await Expect(Page.Locator("main h2")).ToHaveTextAsync("This needs a connection");
             await Page.GetByText("Back to today's plan").ClickAsync();
             await Expect(Page.GetByText("this is a saved plan")).ToBeVisibleAsync();
-            await Page.Locator("[name=item][value=NewTopics]").ClickAsync();
-            foreach (var _ in guides)
-            {
-                await new QuizPage(Page).Press("Continue");
-                await RevealAndContinue();
-                await RevealAndContinue();
-            }
-
-            await Expect(Page.Locator("main h2")).ToHaveTextAsync($"{2 * guides.Length} missed");
+            await new QuizPage(Page).Press("Start");
+            count = await RevealAll("Question");
+            await Expect(Page.Locator("main h2")).ToContainTextAsync($"{count} missed");
         }
         finally
         {
@@ -201,12 +190,9 @@ public sealed class OfflineTests(Chromium chromium, AppProcess app)
         }
 
         await Page.GetByText("Back to today's plan").ClickAsync();
-        await Expect(Page.Locator(".day li[data-state=now] button")).ToHaveTextAsync("Continue");
-        await Expect(unread).ToHaveCountAsync(0);
-
-        // Break it and Explain need a connection.
-        await Page.GotoAsync(guides[^1][..^"/read".Length]);
-        await Expect(Page.Locator(".topic-steps li[data-done]")).ToContainTextAsync(["Read", "Answer"]);
+        await Expect(Page.Locator(".day ol small").First).ToContainTextAsync("You missed it");
+        await Page.GotoAsync("/progress");
+        await Expect(Page.Locator(".subject-scores [data-missed]")).ToHaveCountAsync(count);
     }
 
     [Fact]

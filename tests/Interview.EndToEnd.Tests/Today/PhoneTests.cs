@@ -85,15 +85,12 @@ public sealed class PhoneTests(Chromium chromium, AppProcess app) : BrowserTest(
         await Page.WaitUntilSaved("/practice/offline");
         await Page.WaitForFunctionAsync("() => navigator.serviceWorker.controller");
         await Page.ReloadAsync();
-        await Page.WaitUntilSaved("/", "Learn ");
-        await Page.WaitUntilSaved(
-            (await Page.Locator("offline-copy[href^='/guides/']").First.GetAttributeAsync("href"))!);
+        await Page.WaitUntilSaved("/", "Your next 10 minutes");
         Visitor.ExpectLostServer();
         await Visitor.Context.SetOfflineAsync(true);
 
         await Page.ReloadAsync();
         await Button("Start").TapAsync();
-        await Button("Continue").TapAsync();
         var form = Page.Locator("offline-session form.question");
         await Expect(form.Locator("h2")).ToBeFocusedAsync();
         var question = Repository.Bank.Find((await form.GetAttributeAsync("data-id"))!)!;

@@ -25,9 +25,8 @@ public sealed class TopicTests(Chromium chromium, AppProcess app) : BrowserTest(
         await Answer();
         await Explain();
 
-        await Expect(Page.Locator(".headline .verdict-line")).ToHaveTextAsync("topic that you can explain.");
+        await Page.WaitForURLAsync($"**{Topic}");
         await ExpectToFit();
-        await Page.GotoAsync(Topic);
         await Expect(Page.Locator(".topic-steps li[data-done]")).ToHaveCountAsync(4);
         await ExpectAccessible("a topic whose steps are done");
         await Page.GotoAsync("/guides/replication");
@@ -98,14 +97,11 @@ public sealed class TopicTests(Chromium chromium, AppProcess app) : BrowserTest(
 
     private async Task Explain()
     {
-        await PressAt("How many replicas", "Enter");
-        await PressAt("So what do you decide?", "Tab", "ArrowLeft", "ArrowLeft", "Tab", "ArrowRight", "Enter");
-        await PressAt("That holds.", "Enter");
-        await PressAt("What do you set now?", "Tab", "ArrowRight", "Tab", "ArrowRight", "Enter");
-        await PressAt("That doesn't hold.", "Enter");
-        await PressAt("Here's what holds.", "Enter");
-        await PressAt("Which of these did you say", "1", "2", "3", "Enter");
-        await PressAt("You can explain this.", "Enter");
+        await PressAt("How many replicas", "Tab", "ArrowLeft", "ArrowLeft", "Tab", "ArrowRight", "Enter");
+        await PressAt("That works.", "Enter");
+        await Expect(Page.Locator(".answer-comparison")).ToBeVisibleAsync();
+        await ExpectToFit();
+        await new QuizPage(Page).PressEnter();
     }
 
     private async Task PressAt(string heading, params string[] keys)
