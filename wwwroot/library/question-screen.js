@@ -373,10 +373,6 @@ class QuestionScreen extends HTMLElement {
       find(this, ".option :checked")?.focus({ preventScroll: true }); // The button is about to disappear.
     } else if (target.matches(".option[data-tab] input")) {
       this.#toggleTab(target);
-    } else if (target.closest("[data-asks]")) {
-      const { material = "" } = /** @type {HTMLElement} */ (target.closest("[data-asks]")).dataset;
-      const receipt = target.closest("[data-receipt]")?.getAttribute("data-receipt") ?? "";
-      import("./speaking/ask.js").then(({ openAskDialog }) => openAskDialog(material, receipt));
     }
   }
 

@@ -589,3 +589,12 @@ document.addEventListener("keydown", (event) => {
 for (const leaving of ["pointerout", "focusout"]) {
   document.addEventListener(leaving, (event) => event.target.closest?.(".term")?.removeAttribute("data-folded"));
 }
+
+// "Ask about this" opens a dialog, whose script loads at the first press.
+document.addEventListener("click", ({ target }) => {
+  const button = target.closest?.("[data-asks]");
+  if (button) {
+    const receipt = button.closest("[data-receipt]")?.dataset.receipt ?? "";
+    import("../library/speaking/ask.js").then(({ openAskDialog }) => openAskDialog(button.dataset.material, receipt));
+  }
+});

@@ -26,7 +26,7 @@ internal static class ChoicePromptReader
         var options = choice.Options.Select(option =>
             new ControlOption(option.Text with { Html = option.LabelHtml }, Reply: FindReply(option)));
         var control = new DecisionControl("Options", [.. choice.KeepsOrder ? options : Shuffle(options)]);
-        return new DecisionPrompt(choice.Prompt, "What's your answer, and why?", [control], choice.Explanation);
+        return new DecisionPrompt(choice.Prompt, "What's your answer?", [control], choice.Explanation);
     }
 
     public static DecisionPrompt Read(Fields take, FaultList faults)

@@ -42,7 +42,7 @@ internal sealed class FinishedQuestionEndpoints(
     /// <summary>Has the model hear a written answer.</summary>
     private Task<IResult> Hear(Request body, HttpContext context) => Authorize(body, context, (receipt, card) =>
     {
-        var prompt = card.Question is OpenQuestion open && receipt.Words.Length > 0
+        var prompt = card?.Question is OpenQuestion open && receipt.Words.Length > 0
             ? new AnswerPrompt(open.Prompt.Plain, [.. open.Rubric.Select(point => point.Text.Plain)], receipt.Words)
             : null;
         return ai.Hear(prompt, context, key: null, Task.FromResult);
@@ -62,17 +62,24 @@ internal sealed class FinishedQuestionEndpoints(
             return AiEndpoints.Refuse($"{ChatResult.TooLong.Error} Shorten your question to {limit} characters.");
         }
 
-        return await Authorize(
-            body, context, (_, card) => ai.Ask(new QuestionMaterial(bank, card).CreatePrompt(body.Question), context));
+        return await Authorize(body, context, (receipt, card) =>
+        {
+            var prompt = card is null
+                ? new WhyPrompt(receipt.Material!, receipt.Words, body.Question)
+                : new QuestionMaterial(bank, card).CreatePrompt(body.Question);
+            return ai.Ask(prompt, context);
+        });
     }
 
     /// <summary>Goes on only if the learner has finished the question, and it isn't in a running exam.</summary>
+    /// <param name="next">Gets the question, or null if the receipt has its own material.</param>
     private async Task<IResult> Authorize(
-        Request body, HttpContext context, Func<AnswerReceipt, QuestionCardState, Task<IResult>> next)
+        Request body, HttpContext context, Func<AnswerReceipt, QuestionCardState?, Task<IResult>> next)
     {
         var cancel = context.RequestAborted;
-        if (receipts.Unprotect(body.Receipt, context.User.GetVisitorId()) is not { } receipt
-            || await questions.Find(receipt, cancel) is not { } card)
+        var receipt = receipts.Unprotect(body.Receipt, context.User.GetVisitorId());
+        var card = receipt is { Material: null } ? await questions.Find(receipt, cancel) : null;
+        if (receipt is null || (receipt.Material is null && card is null))
         {
             return AiEndpoints.Refuse(
                 "The model answers only about a question that you've finished.", StatusCodes.Status403Forbidden);

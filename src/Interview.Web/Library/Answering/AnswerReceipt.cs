@@ -13,8 +13,11 @@ internal sealed record AnswerReceipt(Guid Learner, string QuestionId, string Con
     /// <summary>The canonical responses that were graded, oldest first.</summary>
     public ImmutableArray<string> Tries { get; init; } = [];
 
-    /// <summary>A written answer whose points the learner is about to check.</summary>
+    /// <summary>A written answer whose points are about to be checked, or the answer to the material.</summary>
     public string Words { get; init; } = "";
+
+    /// <summary>A situation or an exercise with its result, which can't be looked up from the ID alone.</summary>
+    public string? Material { get; init; }
 
     public static AnswerReceipt Of(Guid learner, Question question) =>
         new(learner, question.Id, question.ContentHash, question.Seed);

@@ -107,6 +107,9 @@ public sealed record QuestionCardState(SessionItem Item, bool IsExam = false, bo
     /// <summary>The position of the option that a hint has ruled out, if any.</summary>
     public int? RuledOut => CanCheck ? QuizHints.FindEliminatedOption(Item) : null;
 
+    /// <summary>Whether the question has few enough possible answers to cache the feedback on all of them.</summary>
+    internal bool HasFewAnswers => Question is ChoiceQuestion or TrueFalseQuestion;
+
     /// <summary>Whether the question's run is a race.</summary>
     internal bool IsRace => Question.Run?.Original.Cases[0] is ProgramSetup;
 

@@ -23,6 +23,7 @@ public sealed partial class ExercisePage
     private JudgedCode? _judged;
     private string? _problem;
     private CodeQuestion? _next;
+    private Guid? _learner;
 
     /// <summary>The shared or earlier code that the URL refers to.</summary>
     private JudgedCode? _earlier;
@@ -135,6 +136,7 @@ public sealed partial class ExercisePage
     {
         var exercise = _exercise!;
         var user = await Context.EnsureVisitor(Visitors);
+        _learner = user;
         _code = (SentCode ?? "").Replace("\r\n", "\n", StringComparison.Ordinal);
         var reading = exercise.Read(_code);
         if (Scripted is null && reading.Response is not null)
