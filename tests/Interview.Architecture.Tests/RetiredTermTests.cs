@@ -13,10 +13,10 @@ public sealed partial class RetiredTermTests
     [
         Rule("chapters?", "subject"),
         Rule("lookup pages?", "guide"),
-        Rule(@"(?<!(sign-in|all) )sessions?(?! guarantee)", "quiz, exam, review, or mock"),
-        Rule("chosen for you|warm[- ]up", "review"),
+        Rule(@"(?<!(sign-in|all) )sessions?(?! guarantee)", "quiz, exam, practice, or mock"),
+        Rule("chosen for you|warm[- ]up", "practice"),
         Rule(@"a miss|(your|my|old|\d+) misses", "mistake"),
-        Rule(@"(is|are|reviews?) due|due (reviews?|for review|now)", "to review"),
+        Rule(@"(is|are|reviews?) due|due (reviews?|for review|now)", "back today"),
         Rule("challenges?", "solving a scenario"),
         Rule("coding (mock|round|interview)s?", "timed exercise"),
         Rule("(ten|10)-minute interviews?", "Explain"),
@@ -25,6 +25,7 @@ public sealed partial class RetiredTermTests
         Rule("(today's|daily|day's|tomorrow's) list|presets? plans?", "plan"),
         Rule("first tries|forecasts?", "score"),
         Rule("weak topics?|your weak spots|correct so far", "shaky or new"),
+        Rule("can explain", "solid or started"),
     ];
 
     private static readonly string[] SourceFolders =
@@ -68,6 +69,7 @@ public sealed partial class RetiredTermTests
     [Theory]
     [InlineData("Your last round", 1)]
     [InlineData("Today's list has a ten-minute interview", 2)]
+    [InlineData("12 topics that you can explain", 1)]
     [InlineData("One round trip, and a session guarantee", 0)]
     public void Only_the_retired_sense_of_a_word_is_reported(string text, int count) =>
         Assert.Equal(count, Check(text).Count());
