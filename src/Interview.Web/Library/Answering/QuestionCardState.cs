@@ -5,6 +5,7 @@ using Interview.Questions;
 using Interview.Questions.Kinds;
 using Interview.Questions.Kinds.Fix;
 using Interview.Questions.Kinds.Open;
+using Interview.Questions.Kinds.TrueFalse;
 using Interview.Questions.Runs;
 
 namespace Interview.Web.Library.Answering;

@@ -74,21 +74,26 @@ internal static class PlanEventFormat
 
     private static TopicVisited? ParseVisit(DateOnly date, string[] words)
     {
-        if (words is not [var index, var subject, var reason, var before, var sitting, var minutes, var taught, ..])
+        var culture = CultureInfo.InvariantCulture;
+        if (words.Length < 7
+            || !int.TryParse(words[0], culture, out var index)
+            || !Enum.TryParse<VisitReason>(words[2], out var reason)
+            || !Enum.TryParse<TopicStanding>(words[3], out var before)
+            || !int.TryParse(words[4], culture, out var sitting)
+            || !double.TryParse(words[5], culture, out var minutes))
         {
             return null;
         }
 
-        var culture = CultureInfo.InvariantCulture;
-        var visit = new Visit(subject, Enum.Parse<VisitReason>(reason), Enum.Parse<TopicStanding>(before))
+        var visit = new Visit(Subject: words[1], reason, before)
         {
-            Sitting = int.Parse(sitting, culture),
-            Minutes = double.Parse(minutes, culture),
-            HasTaught = bool.Parse(taught),
-            Step = words[7..] is [var kind, .. var question]
-                ? new VisitStep(Enum.Parse<StepKind>(kind), string.Concat(question))
+            Sitting = sitting,
+            Minutes = minutes,
+            HasTaught = words[6] == bool.TrueString,
+            Step = Enum.TryParse<StepKind>(words.ElementAtOrDefault(7), out var kind)
+                ? new VisitStep(kind, string.Concat(words[8..]))
                 : null,
         };
-        return new TopicVisited(date, int.Parse(index, culture), visit);
+        return new TopicVisited(date, index, visit);
     }
 }
