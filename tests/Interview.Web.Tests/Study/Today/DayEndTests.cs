@@ -7,39 +7,35 @@ namespace Interview.Web.Tests.Study.Today;
 public sealed class DayEndTests(AppWithClock app) : PlanTest(app)
 {
     [Fact]
-    public async Task A_failed_take_is_listed_but_is_neither_in_the_score_nor_a_mistake()
+    public async Task A_decision_that_broke_is_listed_beside_the_score_of_the_questions()
     {
-        var student = await Start(10, ("minutes", "120"));
+        var student = await Start(10);
         student.Misses = _ => false;
         var url = await StudyUntil(student, "/explain/");
-        await Browser.CompleteTake(url, Bank.FindSituations(url["/explain/".Length..])!, holds: false);
+        await Browser.CompleteTake(url, Bank.FindSituations(GetTopic(url))!, holds: false);
+        await DoStep(student, await StudyUntil(student, "/questions/"));
 
         var evening = await EndDay();
 
-        Assert.Equal("2 of 2", Text(evening.QuerySelector(".score")));
-        Assert.Equal("0 of 1 held", evening.Read(".day-end li .figure"));
-        Assert.DoesNotContain("mistake", Text(evening.QuerySelector(".day-end")), StringComparison.Ordinal);
+        Assert.Equal("1 of 1", Text(evening.QuerySelector(".score")));
+        Assert.Equal("0 of 1 worked", evening.Read(".day-end li .figure"));
     }
 
     [Fact]
-    public async Task A_miss_comes_back_as_the_mistake_the_short_answer_and_a_new_question()
+    public async Task A_miss_comes_back_tomorrow_with_something_new_and_the_evening_says_that_it_was_right()
     {
+        const string Missed = "replication/quorum-two-down";
         var student = await Start(10);
-        student.Misses = number => number == 2;
-        var missed = await DoStep(student, await StudyUntil(student, "/questions/"));
-        await DoStep(student, await DoStep(student, missed));
+        student.Misses = _ => false;
+        await Browser.Answer(Missed, ("help", "reveal"));
         App.Pass(1);
+        Assert.Equal("You missed it last time", (await Home()).Read(".day ol small"));
 
-        var mistake = await Open();
-        var page = await Browser.Page(mistake);
-        var answer = await Next(mistake);
-        var next = await Next(answer);
-        await student.AnswerCard(next);
+        var next = await Open();
+        await DoStep(student, next);
 
-        Assert.Equal("Yesterday you chose this", Text(page.QuerySelector("#question-heading")));
-        Assert.Equal($"/guides/{Bank.FindAt(missed).Topic}/read", answer);
-        Assert.NotEqual(missed, next, StringComparer.Ordinal);
-        Assert.Equal(Bank.FindAt(missed).Topic, Bank.FindAt(next).Topic);
+        Assert.Equal(Bank.Find(Missed)!.Topic, GetTopic(next));
+        Assert.DoesNotContain(Missed, next, StringComparison.Ordinal);
         var evening = Text((await EndDay()).QuerySelector(".day-end"));
         Assert.Contains("You missed this before, and got it today", evening, StringComparison.Ordinal);
         Assert.DoesNotContain("%", evening, StringComparison.Ordinal);
@@ -66,9 +62,10 @@ public sealed class DayEndTests(AppWithClock app) : PlanTest(app)
 
         var evening = await EndDay();
 
-        // The question, and the exam's one.
         Assert.Equal("29 of 30", Text(evening.QuerySelector(".score")));
         Assert.Matches(@"^You've reached the mid-level goal of \d+\.$", Text(evening.QuerySelector(".verdict-line")));
-        Assert.Equal("Review my 2 mistakes", Text(evening.QuerySelector(".day-end .primary")));
+
+        // The question, and the exam's one.
+        Assert.Equal(2, (await Browser.Page("/progress")).QuerySelectorAll("#subjects [data-missed]").Length);
     }
 }

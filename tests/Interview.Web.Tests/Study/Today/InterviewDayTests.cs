@@ -12,11 +12,11 @@ public sealed class InterviewDayTests(AppWithClock app) : PlanTest(app)
     private const string Debrief = "form.debrief";
 
     [Fact]
-    public async Task On_the_day_home_is_the_sheet_with_what_is_still_open_and_no_badge()
+    public async Task On_the_day_home_is_the_sheet_with_what_is_still_open()
     {
         var student = await Start(2);
-        student.Misses = number => number > 1;
-        await Learn(student);
+        student.Misses = _ => true;
+        await TakeQuiz(wrong: 20);
         await student.AnswerCard("/questions/replication/quorum-two-down");
 
         App.Pass(2);
@@ -27,7 +27,6 @@ public sealed class InterviewDayTests(AppWithClock app) : PlanTest(app)
             ["Your answer, in five steps", "Ten numbers", "Say", "Your misconceptions", "Still open", "Your notes"],
             home.QuerySelectorAll(".sheet h2").Select(Text));
         Assert.Equal(10, home.QuerySelectorAll(".sheet tbody tr").Length);
-        Assert.Null(home.QuerySelector("header .due"));
         var warmUp = await student.GetSession(await Send("/", "form:has([value=warm-up])"));
         Assert.Equal(Wish.Cram, warmUp.Wishes!.Wish);
     }
@@ -49,11 +48,11 @@ public sealed class InterviewDayTests(AppWithClock app) : PlanTest(app)
         var said = await Say(await Open());
         Assert.NotNull(said.QuerySelector(".comparison a[href='/designs/rate-limiter']"));
         Assert.Equal(Marked, Text((await Browser.Page(await Open())).QuerySelector(".prompt")));
-        Assert.StartsWith("done", (await List())[0], StringComparison.Ordinal);
+        Assert.Contains("done: Design a rate limiter", await List());
     }
 
     [Fact]
-    public async Task Without_a_next_round_reviews_go_on_or_pause()
+    public async Task Without_a_next_round_topics_come_back_or_pause()
     {
         var student = await Start(2);
         await Learn(student);
@@ -62,11 +61,10 @@ public sealed class InterviewDayTests(AppWithClock app) : PlanTest(app)
         await Send("/", Debrief, ("went", "well"), ("then", "pause"));
 
         var paused = await Home();
-        Assert.Equal("Reviews are paused", Text(paused.QuerySelector("h1")));
-        Assert.Null(paused.QuerySelector("header .due"));
+        Assert.Equal("Your plan is paused", Text(paused.QuerySelector("h1")));
         await Send("/", ".paused form");
-        Assert.StartsWith("now: Review", (await List())[0], StringComparison.Ordinal);
-        Assert.DoesNotContain(await List(), line => line.Contains("new topic", StringComparison.Ordinal));
+        Assert.Equal(["now: Your topics"], await List());
+        Assert.Equal(["It's back today"], (await Home()).QuerySelectorAll(".day ol small").Select(Text).ToHashSet());
     }
 
     [Theory]

@@ -16,18 +16,17 @@ public sealed class TodayTests(AppWithClock app) : PlanTest(app)
     {
         var student = await Start(10, ("round", "Design"), ("minutes", "120"));
         var morning = await List();
-        Assert.Equal("now: Learn 12 topics", morning[0]);
+        Assert.Equal("now: Your topics", morning[0]);
         var second = await Browser.Page(await DoStep(student, await StudyUntil(student, "/explain/")));
-        Assert.StartsWith("2 of 13", Text(second.QuerySelector(".day-frame .quiz-bar")), StringComparison.Ordinal);
+        Assert.Matches("^[1-6] min left$", second.Read(".day-frame span.aside"));
         Assert.Null(second.QuerySelector("nav[aria-label=Main]"));
+        Assert.Matches("^[1-6] more minutes?$", (await Home()).Read("h1"));
 
         var page = await Learn(student);
 
-        Assert.Equal(morning.Select(Title), (await List()).Select(Title));
+        Assert.Equivalent(morning.Select(Title), (await List()).Select(Title), strict: true);
         Assert.Equal("/", await Next(page));
-        var evening = await Home();
-        Assert.Equal("Day 1 is done", Text(evening.QuerySelector("h1")));
-        Assert.Equal("Review my 8 mistakes", Text(evening.QuerySelector(".day-end .primary")));
+        Assert.Equal("Day 1 is done", (await Home()).Read("h1"));
 
         static string Title(string line) => line.Split(": ", 2)[1];
     }
@@ -36,52 +35,42 @@ public sealed class TodayTests(AppWithClock app) : PlanTest(app)
     public async Task A_topic_can_be_set_aside_on_its_guide_and_restored_on_the_plan(string change)
     {
         await Start(10);
-        var guide = await Open();
+        var first = (await Home()).Read(".day ol b");
+        var topic = Bank.Topics.Single(topic => topic.Title == first).Slug;
 
-        var next = await Send(guide, "#next-step", ("change", change));
-        Assert.Equal(next, await Open());
-        Assert.NotEqual(guide, next, StringComparer.Ordinal);
-        Assert.StartsWith("/guides/", await Open(), StringComparison.Ordinal);
+        await Send($"/guides/{topic}", ".topic-choices", ("change", change));
+        Assert.NotEqual(first, (await Home()).Read(".day ol b"), StringComparer.Ordinal);
 
-        await Send(Plan, "#set-aside form", ("change", "restore"));
-        Assert.Equal(guide, await Open());
+        await Send(Plan, "#set-aside form", ("change", change == "skip" ? "unskip" : "include"));
+        Assert.Equal(topic, GetTopic(await Open()));
     }
 
-    [Fact]
-    public async Task The_badge_shows_todays_reviews_and_what_was_right_is_not_among_them()
+    [Theory, InlineData("skip"), InlineData("exclude")]
+    public async Task Setting_the_open_topic_aside_leads_on_to_the_next(string change)
     {
-        var student = await Start(10, ("minutes", "120"));
-        student.Misses = number => number % 6 == 0;
-        await Learn(student);
+        await Start(10);
+        var topic = GetTopic(await Open());
 
-        App.Pass(1);
+        await Send($"/guides/{topic}", ".topic-choices", ("change", change));
 
-        Assert.Equal("4 to review", Text((await Browser.Page("/guides")).QuerySelector("header .due")));
-        Assert.Contains("now: Review 4 topics", await List());
+        Assert.NotEqual(topic, GetTopic(await Open()), StringComparer.Ordinal);
     }
 
     [Fact]
-    public async Task A_day_with_mistakes_reviews_and_new_topics_has_one_counter_and_no_result_of_its_own()
+    public async Task A_topic_that_was_right_is_back_after_two_days_and_not_before()
     {
         var student = await Start(10);
-        await Learn(student);
+        var first = await StudyUntil(student, "/explain/");
+        await DoStep(student, first);
+        var title = Bank.FindTopic(GetTopic(first))!.Title;
+
         App.Pass(1);
-        await Learn(student);
-        App.Pass(2);
+        Assert.DoesNotContain(title, (await Home()).Read(".day ol"), StringComparison.Ordinal);
 
-        List<(string Area, string Counter)> steps = [];
-        for (var url = await Open(); url.Split('/')[1] is var area and not ("" or "speak"); url = await Next(url))
-        {
-            var bar = Assert.Single((await Browser.Page(url)).QuerySelectorAll(".quiz-bar"));
-            steps.Add((area, bar.Read("[popovertarget], span.aside").Split(':')[0]));
-        }
-
-        // The steps of a topic share its number.
-        var counters = steps.Select(step => step.Counter).Distinct(StringComparer.Ordinal).ToList();
-        Assert.Equal(counters.Select((_, index) => $"{index + 1} of {counters[0].Split(' ')[^1]}"), counters);
-        Assert.Equal(
-            ["explain", "guides", "questions", "today"],
-            steps.Select(step => step.Area).Except(["designs", "lookup"]).Order());
+        App.Pass(1);
+        Assert.Equal("It's back today", (await Home()).Read(".day ol small"));
+        var question = await Open();
+        Assert.Equal(GetTopic(first), Bank.FindAt(question).Topic);
     }
 
     [Fact]
@@ -116,34 +105,17 @@ public sealed class TodayTests(AppWithClock app) : PlanTest(app)
     }
 
     [Fact]
-    public async Task Less_time_moves_items_for_today_only_and_a_day_can_be_ended_and_taken_up_again()
+    public async Task A_day_can_be_ended_and_taken_up_again_where_it_was_left()
     {
-        await Start(10, ("round", "Design"));
+        var student = await Start(10, ("round", "Design"));
+        var step = await DoStep(student, await Open());
         var whole = await List();
 
-        await Send("/", "form.less", ("minutes", "20"));
+        Assert.Equal("Day 1 is done", (await EndDay()).Read("h1"));
+        await Send("/", "form:has([value=keep-going])");
 
-        Assert.Matches("^(1[5-9]|20) minutes$", Text((await Home()).QuerySelector(".day header span + span")));
-        Assert.Equal(whole.Length, (await List()).Length);
-        Assert.StartsWith("moves", (await List())[^1], StringComparison.Ordinal);
-        await Send("/", "[formaction='/today/end']");
-        Assert.Equal("Day 1 is done", Text((await Home()).QuerySelector("h1")));
-        await Send("/", ".day-end form", ("ended", "no"));
-        Assert.NotEmpty(await List());
-        App.Pass(1);
-        Assert.DoesNotContain(await List(), line => line.StartsWith("moves", StringComparison.Ordinal));
-    }
-
-    [Fact]
-    public async Task Less_time_also_shortens_an_item_that_was_begun()
-    {
-        await Start(10);
-        await Next(await Open());
-
-        await Send("/", "form.less", ("minutes", "20"));
-
-        var counter = (await Browser.Page(await Open())).QuerySelector(".day-frame .quiz-bar");
-        Assert.StartsWith("1 of 2", Text(counter), StringComparison.Ordinal); // Two topics take 16 minutes.
+        Assert.Equal(whole, await List());
+        Assert.Equal(step, await Open());
     }
 
     [Fact]
@@ -171,12 +143,13 @@ public sealed class TodayTests(AppWithClock app) : PlanTest(app)
 
         Assert.Matches("^2[23] of 30$", Text(result.QuerySelector("h1")));
         Assert.Matches(@"goal(, reached)?: 2\d$", Text(result.QuerySelector(".score-goal:contains('Senior')")));
-        Assert.StartsWith("Review ", Text((await Home()).QuerySelector("h1")), StringComparison.Ordinal);
-        const string Form = "form[action='/today/topics']";
+        Assert.Equal("You missed it earlier", (await Home()).Read(".day ol small"));
+        const string Form = ".quiz-next form";
         var topics = Text(result.QuerySelector(".quiz-next p"));
 
         await Send($"{exam}/result", Form, ("change", "close"));
-        Assert.Matches("out of your plan", Text((await Browser.Page($"{exam}/result")).QuerySelector(".quiz-next p")));
+        Assert.Matches("no longer come first", (await Browser.Page($"{exam}/result")).Read(".quiz-next p"));
+        Assert.Equal("New to you", (await Home()).Read(".day ol small"));
         await Send($"{exam}/result", Form, ("change", "open"));
         Assert.Equal(topics, Text((await Browser.Page($"{exam}/result")).QuerySelector(".quiz-next p")));
     }
@@ -254,7 +227,7 @@ public sealed class TodayTests(AppWithClock app) : PlanTest(app)
 
         Assert.Equal("When is your interview?", Text(home.QuerySelector("main aside label")));
         Assert.Matches("^(3[89]|4[0-5]) minutes$", Text(home.QuerySelector(".day header span + span")));
-        Assert.StartsWith("/guides/", await Open(), StringComparison.Ordinal);
+        Assert.Matches("^/(explain|questions)/", await Open());
     }
 
     [Fact]
@@ -292,8 +265,7 @@ public sealed class TodayTests(AppWithClock app) : PlanTest(app)
         var exercise = (await Browser.Page("/code")).QuerySelector(".code-onward a")!;
 
         Assert.Equal(await Open("Code"), exercise.GetAttribute("href"));
-        Assert.Equal(
-            "ReadDesign", (await Browser.Page("/mock")).QuerySelector("button[name=item]")!.GetAttribute("value"));
+        Assert.NotNull((await Browser.Page("/mock")).QuerySelector("form [value=open-ReadDesign]"));
     }
 
     [Fact]
@@ -301,7 +273,7 @@ public sealed class TodayTests(AppWithClock app) : PlanTest(app)
     {
         await Start(10);
 
-        var button = (await Browser.Page("/progress")).QuerySelector("main .primary")!;
+        var button = (await Browser.Page("/progress")).QuerySelector(".headline a.button")!;
         Assert.Equal("/quiz/distributed-systems-30", button.GetAttribute("href"));
     }
 }
