@@ -26,7 +26,7 @@ public sealed class CoreTopicTests(App app)
     {
         var outlines = ListOutlines();
 
-        Assert.All(outlines, outline => Assert.True(outline.HasExplain, outline.Slug));
+        Assert.All(outlines, outline => Assert.True(outline.Situations.Count > 0, outline.Slug));
         Assert.Equal("resilience/bulkhead", Assert.Single(outlines, outline => !outline.Guide!.IsLong).Slug);
     }
 
