@@ -25,6 +25,16 @@ internal static class TabKey
         Assert.Fail($"Tab does not lead to \"{name}\".");
     }
 
+    /// <summary>Presses Tab until an element that matches a selector has focus.</summary>
+    public static async Task TabInto(this IPage page, string selector)
+    {
+        for (var tab = 0; await page.Locator($"{selector}:focus").CountAsync() == 0; tab++)
+        {
+            Assert.True(tab < MaxTabs, $"Tab does not lead to {selector}.");
+            await page.Keyboard.PressAsync("Tab");
+        }
+    }
+
     /// <summary>Asserts that an element has focus and a visible outline.</summary>
     public static async Task FocusIsVisible(this IPage page)
     {

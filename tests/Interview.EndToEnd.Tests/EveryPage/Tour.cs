@@ -13,6 +13,7 @@ using Interview.Data.Hiring.Reports;
 using Interview.Data.Hiring.Sets;
 using Interview.Data.Hiring.TeamQuestions;
 using Interview.Data.Mocks;
+using Interview.Data.Plans;
 using Interview.Data.Questions;
 using Interview.Data.Sessions;
 using Interview.Data.Tests.Partners;
@@ -25,6 +26,7 @@ using Interview.Mocks.Sessions;
 using Interview.Mocks.Solo;
 using Interview.Practice.Coaching;
 using Interview.Practice.Estimates;
+using Interview.Practice.Planning;
 using Interview.Questions;
 using Interview.Questions.Kinds.Open;
 using Interview.Questions.Situations;
@@ -184,7 +186,8 @@ internal sealed partial class Tour(IServiceProvider services)
     /// <param name="options">Null for a decision that works.</param>
     private async Task<Take> Decide(string topic, ImmutableArray<int>? options, string? words = null)
     {
-        var before = new Take(topic, GetService<TopicCatalog>().Find(topic)!.Situations[0], Counts: true);
+        var outline = new TopicOutline(Repository.Bank, Repository.Bank.FindTopic(topic)!);
+        var before = new Take(topic, outline.Situations[0], Counts: true);
         var chosen = options ?? DecisionJudge.FindSolution(before.Script.First, [])!.Options;
         var take = new TakeHandler(before, new(StepAction.Answer, before.Version) { Options = chosen }).Handle();
         if (words is not null)
@@ -199,8 +202,9 @@ internal sealed partial class Tour(IServiceProvider services)
     private async Task FinishSitting()
     {
         var visit = new Visit("concurrency/race-condition", VisitReason.New, TopicStanding.New) { Sitting = 1 };
-        var day = await GetService<DayReader>().Load(_owner, Cancel);
-        await GetService<PlanLogWriter>().SaveVisits(day!, new DayVisits([visit]));
+        var plans = GetService<FollowedPlans>();
+        await plans.Follow(_owner, FollowedPlans.CoachSlug, new StudyDates(Today, Weekdays.All), null, "UTC");
+        await plans.UpdateLog(_owner, [new TopicVisited(Today, 0, visit)], _ => false);
     }
 
     /// <summary>Starts a one-question quiz and returns its URL.</summary>

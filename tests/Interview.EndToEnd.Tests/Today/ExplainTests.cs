@@ -16,7 +16,7 @@ public sealed partial class ExplainTests(Chromium chromium, AppProcess app)
     {
         await Page.GotoAsync(Url);
 
-        await PressAt("How many replicas", "Tab", "ArrowLeft", "ArrowLeft", "Tab", "ArrowRight", "Enter");
+        await Decide("ArrowLeft", "ArrowLeft", "Tab", "ArrowRight", "Enter");
         await PressAt("That works.", "Enter");
 
         await Expect(Page.Locator(".answer-comparison h2")).ToHaveTextAsync("A strong answer");
@@ -26,11 +26,12 @@ public sealed partial class ExplainTests(Chromium chromium, AppProcess app)
     public async Task A_decision_that_breaks_is_fixed_by_keyboard()
     {
         await Page.GotoAsync(Url);
-        await PressAt("How many replicas", "Tab", "ArrowLeft", "ArrowLeft", "Tab", "Space", "Enter");
+        await Decide("ArrowLeft", "ArrowLeft", "Tab", "Space", "Enter");
         await PressAt("That breaks.", "Enter");
         await PressAt("The 30-second answer");
 
-        await Page.Locator("[name=control-1]:checked").PressAsync("ArrowRight");
+        await Page.TabInto("[name=control-1]");
+        await Press("ArrowRight");
 
         await Expect(Page.Locator(".fix")).ToHaveTextAsync("That works.");
         await Expect(Page.Locator("[name=control-1][value='1']")).ToBeFocusedAsync();
@@ -42,7 +43,7 @@ public sealed partial class ExplainTests(Chromium chromium, AppProcess app)
     public async Task A_decision_whose_run_was_shown_survives_a_killed_server()
     {
         await Page.GotoAsync(Url);
-        await PressAt("How many replicas", "Tab", "Space", "Tab", "Space", "Enter");
+        await Decide("Space", "Tab", "Space", "Enter");
         await Expect(Page.Locator("scenario-widget[data-outcome=breaks]")).ToBeVisibleAsync();
         var address = Page.Url;
 
@@ -70,10 +71,22 @@ public sealed partial class ExplainTests(Chromium chromium, AppProcess app)
     [GeneratedRegex("^subgrid", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex SubgridRegex();
 
+    private async Task Decide(params string[] keys)
+    {
+        await PressAt("How many replicas");
+        await Page.TabInto("[name=control-0]");
+        await Press(keys);
+    }
+
     private async Task PressAt(string heading, params string[] keys)
     {
         await Expect(Page.GetByRole(AriaRole.Heading, new() { Name = heading })).ToBeFocusedAsync();
         await Page.UntilReady();
+        await Press(keys);
+    }
+
+    private async Task Press(params string[] keys)
+    {
         foreach (var key in keys)
         {
             await Page.Keyboard.PressAsync(key);

@@ -97,7 +97,9 @@ public sealed class TopicTests(Chromium chromium, AppProcess app) : BrowserTest(
 
     private async Task Explain()
     {
-        await PressAt("How many replicas", "Tab", "ArrowLeft", "ArrowLeft", "Tab", "ArrowRight", "Enter");
+        await PressAt("How many replicas");
+        await Page.TabInto("[name=control-0]");
+        await Press("ArrowLeft", "ArrowLeft", "Tab", "ArrowRight", "Enter");
         await PressAt("That works.", "Enter");
         await Expect(Page.Locator(".answer-comparison")).ToBeVisibleAsync();
         await ExpectToFit();
@@ -109,6 +111,11 @@ public sealed class TopicTests(Chromium chromium, AppProcess app) : BrowserTest(
         await Expect(Page.GetByRole(AriaRole.Heading, new() { Name = heading })).ToBeFocusedAsync();
         await Page.UntilReady();
         await ExpectToFit();
+        await Press(keys);
+    }
+
+    private async Task Press(params string[] keys)
+    {
         foreach (var key in keys)
         {
             await Page.Keyboard.PressAsync(key);
