@@ -37,6 +37,7 @@ internal static class LearnerMerge
         await AnswerRevision.Update(db, account);
         await PlanMerge.Combine(db, visitor, account, now);
         await SavedItemStore.Merge(db, visitor, account);
+        await Takes.MarkRepeats(db, visitor, account);
         await FormDrafts.Merge(db, visitor, account);
         await InvitationStore.ReplaceVisitor(db, visitor, account);
         await LearnerMatches.DeleteMatchesBetween(db, visitor, account);

@@ -38,6 +38,14 @@ public sealed class Takes(ITransactionRunner transactions, IDbContextFactory<Int
 
     internal static IQueryable<TakeRow> Query(InterviewDb db, Guid user) => db.Takes.Where(row => row.UserId == user);
 
+    /// <summary>Before a merge, turns the visitor's takes into repeats if the account has decided the same.</summary>
+    internal static Task MarkRepeats(InterviewDb db, Guid visitor, Guid account) => Query(db, visitor)
+        .Where(row => db.Takes.Any(other => other.UserId == account
+            && other.Topic == row.Topic
+            && other.Situation == row.Situation
+            && other.Held != null))
+        .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Counts, false));
+
     private static IQueryable<PastTake> QueryResults(InterviewDb db, Guid user) => Query(db, user)
         .OrderBy(row => row.At)
         .ThenBy(row => row.Number)
@@ -50,6 +58,7 @@ public sealed class Takes(ITransactionRunner transactions, IDbContextFactory<Int
             WasRun = row.WasRun,
             Said = row.Said,
             Points = row.Points,
+            ShowedHarder = row.Events.Contains("\"step\":\"harder\""),
         });
 
     private static Take ToTake(TakeRow row) => new(row.Topic, EventJson.Read<TakeScript>(row.Script), row.Counts)

@@ -26,8 +26,7 @@ public sealed record Take(string Topic, TakeScript Script, bool Counts)
 
     public TakePhase Phase => Decision switch
     {
-        // Takes of data format 9 began with the words, so a stored one can lack its decision.
-        null => Events.IsEmpty ? TakePhase.Decide : TakePhase.Compare,
+        null => Events.IsEmpty ? TakePhase.Decide : TakePhase.Undecided,
         { Holds: false } => TakePhase.Broke,
         _ => Events.OfType<TextAnswered>().Any() ? TakePhase.Compare : TakePhase.Pushback,
     };
@@ -100,4 +99,7 @@ public enum TakePhase
 
     /// <summary>The learner has answered it, and sees a strong answer.</summary>
     Compare,
+
+    /// <summary>It was stored with words, but without a decision, which only data format 9 allowed.</summary>
+    Undecided,
 }

@@ -144,7 +144,10 @@ public sealed class CoachedDay(Syllabus syllabus, Goal goal, StudyHistory histor
 
         var enoughToFill = (int)topics.Minutes;
         var possible = Visits.Minutes + (UsualVisitMinutes * Queue.List().Take(enoughToFill).Count());
-        var minutes = Math.Max(Math.Min(topics.Minutes, possible), Visits.Minutes + VisitPlanner.MinMinutes);
+        var isExtra = topics.Minutes - (Visits.Minutes - Visits.SittingMinutes) < VisitPlanner.MinMinutes;
+        var left = isExtra ? DayVisits.SittingLength - Visits.SittingMinutes : 0;
+        var minutes = Math.Max(
+            Math.Min(topics.Minutes, possible), Visits.Minutes + Math.Max(left, VisitPlanner.MinMinutes));
         return topics with { Minutes = minutes, Progress = Visits.Minutes / minutes };
     }
 }

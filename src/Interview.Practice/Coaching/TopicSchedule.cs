@@ -7,7 +7,7 @@ public static class TopicSchedule
 {
     private const int DaysUntilSolid = 2;
 
-    /// <summary>A solid topic waits at least this long. FSRS lengthens the wait as it stays right.</summary>
+    /// <summary>A topic waits this long once it's solid. FSRS lengthens the later waits.</summary>
     private const int MinDaysWhenSolid = 7;
 
     /// <summary>Finds when a subject was last asked and when it comes back, or returns null if it's new.</summary>
@@ -31,7 +31,8 @@ public static class TopicSchedule
         }
 
         var earliest = day.AddDays(MinDaysWhenSolid);
-        return (day, card?.DueOn > earliest ? card.DueOn : earliest);
+        var wasSolidBefore = progress.Estimates.FindStandingDay(subject) < day;
+        return (day, wasSolidBefore && card?.DueOn > earliest ? card.DueOn : earliest);
     }
 
     /// <summary>"I know this" skips a topic's first visit, but the topic is asked later.</summary>

@@ -26,11 +26,13 @@ public sealed class VisitSteps(DateOnly day, StudyProgress progress)
         _ => true,
     };
 
-    /// <summary>Whether an open visit's topic was taken off the plan, or what it asks no longer exists.</summary>
+    /// <summary>Whether an open visit's topic was set aside, or what it asks no longer exists.</summary>
     public bool IsGone(Visit visit)
     {
         var topic = progress.Syllabus.FindTopic(visit.Subject);
-        return progress.IsExcluded(visit.Subject) || visit.Step!.Kind switch
+        var isSkipped = visit.Reason is VisitReason.Missed or VisitReason.New or VisitReason.Known
+            && progress.HasDone(StudyActionKind.Skipped, visit.Subject);
+        return isSkipped || progress.IsExcluded(visit.Subject) || visit.Step!.Kind switch
         {
             StepKind.Answer => progress.Syllabus.TopicOf(visit.Step.Question) is null,
             StepKind.Explain => FindSituation(visit) is null,

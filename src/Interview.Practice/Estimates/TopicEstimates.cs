@@ -55,7 +55,8 @@ public sealed class TopicEstimates
             topic = topic.AddCorrect(day);
         }
 
-        _topics[slug] = topic with { Standing = isRight ? GetStandingAfterCorrect(topic) : TopicStanding.Shaky };
+        var standing = isRight ? GetStandingAfterCorrect(topic) : TopicStanding.Shaky;
+        _topics[slug] = standing == topic.Standing ? topic : topic with { Standing = standing, Since = day };
     }
 
     /// <summary>Gets the chance of answering a new question on a topic correctly.</summary>
@@ -63,6 +64,9 @@ public sealed class TopicEstimates
 
     /// <summary>Gets a topic's standing. It changes only with an answer on that topic.</summary>
     public TopicStanding GetStanding(string slug) => _topics.GetValueOrDefault(slug)?.Standing ?? TopicStanding.New;
+
+    /// <summary>Finds the day on which a topic got its standing, or returns null if it's new.</summary>
+    internal DateOnly? FindStandingDay(string slug) => _topics.GetValueOrDefault(slug)?.Since;
 
     private double GetChance(Topic topic) => topic.Tally.Estimate(Level, LevelWeight);
 
@@ -77,6 +81,9 @@ public sealed class TopicEstimates
     {
         public FadingTally Tally { get; init; }
         public TopicStanding Standing { get; init; }
+
+        /// <summary>The day on which it got that standing.</summary>
+        public DateOnly Since { get; init; }
 
         /// <summary>The number of correct answers that count toward Solid.</summary>
         public int CorrectCount { get; private init; }

@@ -25,4 +25,7 @@ public sealed record PastTake(string Topic, string Situation, DateOnly Day, bool
     public int? Said { get; init; }
 
     public int Points { get; init; }
+
+    /// <summary>Whether it went on to its harder situation without a score, as a take of data format 9 could.</summary>
+    public bool ShowedHarder { get; init; }
 }

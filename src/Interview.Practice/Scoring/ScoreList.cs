@@ -89,6 +89,18 @@ public sealed class ScoreList
         return next;
     }
 
+    /// <summary>Returns a list in which questions stop being new when their answers were shown.</summary>
+    public ScoreList AddShown(IEnumerable<(string Question, DateTimeOffset At)> questions)
+    {
+        var next = Copy();
+        foreach (var (question, at) in questions)
+        {
+            next.MarkShown(question, at);
+        }
+
+        return next;
+    }
+
     /// <summary>Returns a list with rows that don't come from single answers: mocks, takes, and challenges.</summary>
     public ScoreList AddRows(IEnumerable<ScoreRow> rows)
     {
@@ -136,10 +148,15 @@ public sealed class ScoreList
         // Submitting leads to the review, which gives away the answers to the blank questions, too.
         foreach (var question in sitting.Questions)
         {
-            if (endedAt < _shownAt.GetValueOrDefault(question, DateTimeOffset.MaxValue))
-            {
-                _shownAt[question] = endedAt;
-            }
+            MarkShown(question, endedAt);
+        }
+    }
+
+    private void MarkShown(string question, DateTimeOffset at)
+    {
+        if (at < _shownAt.GetValueOrDefault(question, DateTimeOffset.MaxValue))
+        {
+            _shownAt[question] = at;
         }
     }
 

@@ -22,7 +22,7 @@ internal sealed class SituationChecks(FaultList faults)
             }
 
             // A harder situation is compared with its own take, and a take with the other take.
-            var own = holding.Keys.FirstOrDefault(id => id + SituationsReader.HarderSuffix == script.Id);
+            var own = holding.Keys.FirstOrDefault(id => TakeScript.GetHarderId(id) == script.Id);
             var earlier = own is null ? holding.Values.SelectMany(other => other) : holding[own];
             var name = own is null ? $"The take \"{script.Id}\"" : $"The harder situation of \"{own}\"";
             var answers = checks.ListAnswers(script.First, name, line);

@@ -6,9 +6,6 @@ namespace Interview.Questions.Situations;
 /// <summary>Reads a topic's file in <c>situations/</c>. Nothing runs.</summary>
 internal sealed class SituationsReader(string topic, FaultList faults, ContentFiles<ReadQuestion> questions)
 {
-    /// <summary>What's added to a take's ID to name its harder situation.</summary>
-    public const string HarderSuffix = "-harder";
-
     private const int TakeCount = 2;
     private const int MinPoints = 3;
     private const int MaxPoints = 4;
@@ -86,7 +83,7 @@ internal sealed class SituationsReader(string topic, FaultList faults, ContentFi
 
         var harder = new Fields(map, faults, ["answer", .. ScenarioPromptReader.Keys]);
         var later = new ScenarioPromptReader(harder, faults).Read(first.First);
-        return [first, Create(first.Id + HarderSuffix, later, harder)];
+        return [first, Create(TakeScript.GetHarderId(first.Id), later, harder)];
 
         TakeScript Create(string id, DecisionPrompt prompt, Fields keys) =>
             new(id, prompt, points, line) { Answer = keys.OptionalText("answer") };

@@ -14,6 +14,9 @@ public sealed record TakeScript(string Id, DecisionPrompt First, ImmutableArray<
 
     /// <summary>What the interviewer asks after a decision that works. Without one, they ask why it works.</summary>
     public Pushback? Pushback { get; init; }
+
+    /// <summary>Gets the ID of the situation that's written under a take's <c>harder</c>.</summary>
+    public static string GetHarderId(string id) => $"{id}-harder";
 }
 
 /// <summary>One of the questions under a guide's "When they push back". The member names are persisted.</summary>

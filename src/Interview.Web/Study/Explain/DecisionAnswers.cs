@@ -18,19 +18,29 @@ internal sealed class DecisionAnswers(QuestionBank bank)
     public static string GetId(string topic, string situation) =>
         IsQuestion(situation) ? situation : $"{topic}#{situation}";
 
-    public IEnumerable<DayAnswer> List(IEnumerable<PastTake> takes) =>
-        from take in takes
-        where take.Held is not null
-        let id = GetId(take.Topic, take.Situation)
-        select new DayAnswer(take.Day, id, take.Held == true)
+    public IEnumerable<DayAnswer> List(IEnumerable<PastTake> takes)
+    {
+        foreach (var take in takes.Where(take => take.Held is not null))
         {
-            At = take.At,
-            Topic = take.Topic,
-            IsDecision = true,
+            var id = GetId(take.Topic, take.Situation);
+            var answer = new DayAnswer(take.Day, id, take.Held == true)
+            {
+                At = take.At,
+                Topic = take.Topic,
+                IsDecision = true,
 
-            // Only a correct answer is weighted, and finding the chance runs every possible decision.
-            GuessChance = take.Held == true ? _guessChances.GetOrAdd(id, ComputeGuessChance, take) : null,
-        };
+                // Only a correct answer is weighted, and finding the chance runs every possible decision.
+                GuessChance = take.Held == true ? _guessChances.GetOrAdd(id, ComputeGuessChance, take) : null,
+            };
+            yield return answer;
+            if (take.ShowedHarder)
+            {
+                // Without a topic, it's only recorded as seen.
+                var harder = GetId(take.Topic, TakeScript.GetHarderId(take.Situation));
+                yield return answer with { Question = harder, Topic = null };
+            }
+        }
+    }
 
     /// <summary>Returns null if the bank has lost the situation.</summary>
     private double? ComputeGuessChance(string id, PastTake take) =>

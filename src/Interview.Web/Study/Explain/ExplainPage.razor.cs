@@ -42,7 +42,8 @@ public sealed partial class ExplainPage(QuestionBank bank, Takes takes, VisitorA
         TakePhase.Decide => typeof(DecisionScreen),
         TakePhase.Broke => IsFix ? typeof(FixScreen) : typeof(BrokeScreen),
         TakePhase.Pushback => typeof(PushbackScreen),
-        _ => typeof(CompareScreen),
+        TakePhase.Compare => typeof(CompareScreen),
+        _ => typeof(UndecidedScreen),
     };
 
     protected override async Task OnInitializedAsync()

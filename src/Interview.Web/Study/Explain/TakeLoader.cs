@@ -28,7 +28,7 @@ internal sealed class TakeLoader(TopicCatalog catalog, Takes takes)
 
         var scripts = catalog.Find(topic)?.Situations ?? [];
         var planned = FindPlanned(topic, scripts, day);
-        if (past.LastOrDefault() is { } latest
+        if (past.LastOrDefault() is { Held: not null } latest
             && latest.Day >= day!.Date
             && await takes.Find(day.User, latest.Id) is { } todays
             && (planned is null ? todays.Phase == TakePhase.Pushback : planned.Id == latest.Situation))

@@ -52,7 +52,7 @@ internal sealed class ExamGenerator(QuestionBank bank, DayReader days)
         // A question that an earlier exam left blank, or that Explain asked, has no answer, but isn't new either.
         int CountAnswers(string questionId) => Math.Max(
             day.Learner.Answers.Skills.GetValueOrDefault(questionId)?.Answers ?? 0,
-            day.AnswerScores.HasSeen(questionId) || day.Coached.Progress.SeenOn.ContainsKey(questionId) ? 1 : 0);
+            day.AnswerScores.HasSeen(questionId) ? 1 : 0);
     }
 
     /// <summary>Draws unseen questions while any are left, spread evenly over the topics, and near the level.</summary>

@@ -38,7 +38,7 @@ internal sealed class CoachProjection(QuestionBank bank, SpokenQuestions spoken,
         // Deleting a mock takes its drills out of the checkpoint.
         var today = empty.GetDay(time.GetUtcNow());
         var drillCount = others.Count(answer => !answer.IsDecision && answer.Day < today);
-        var inputs = (empty.Inputs, GetInputs(start, own, today), drillCount);
+        var inputs = (empty.Inputs, start.Syllabus.Topics, GetInputs(start, own, today), drillCount);
         var initial = new State(empty, start, [], ScoreList.Empty);
         var (earlier, latest) = await _projection.Read(user, inputs, initial, Apply, cancel);
         var recent = latest.Answers;
@@ -49,7 +49,7 @@ internal sealed class CoachProjection(QuestionBank bank, SpokenQuestions spoken,
                     select new StudyAction(answer.Day, StudyActionKind.Coded, exercise.Name);
         var reviews = ListReviews(recent, earlier.Until, DateTimeOffset.MaxValue);
         var history = new StudyHistory(reviews, [.. spoken.ListActivities(activities), .. coded], []);
-        var scores = earlier.Scores.Add(latest, bank, empty.GetDay);
+        var scores = AddScores(earlier.Scores, latest);
         return (earlier.Summary.Add(recent), history with { Checkpoint = earlier.Progress }, scores);
 
         State Apply(State state, AnswerBatch batch)
@@ -58,9 +58,14 @@ internal sealed class CoachProjection(QuestionBank bank, SpokenQuestions spoken,
             var progress = state.Progress.Copy(start.Syllabus, start.Goal);
             ListReviews(answers, state.Until, answers[^1].At).ForEach(progress.Apply);
             var compacted = Compact([.. state.Activities, .. ListActivities(answers)], start.Goal.First);
-            var rows = state.Scores.Add(batch, bank, empty.GetDay).WithoutTries();
+            var rows = AddScores(state.Scores, batch).WithoutTries();
             return new State(state.Summary.Add(answers), progress, compacted, rows) { Until = answers[^1].At };
         }
+
+        // A question of the bank that Explain has asked is no longer new in a quiz.
+        ScoreList AddScores(ScoreList before, AnswerBatch batch) => before
+            .AddShown(others.Where(other => other.IsDecision).Select(other => (other.Question, other.At)))
+            .Add(batch, bank, empty.GetDay);
 
         List<DayAnswer> ListReviews(IEnumerable<PastAnswer> answers, DateTimeOffset after, DateTimeOffset until) =>
             Merge(answers.Select(Convert), others.Where(other => other.At > after && other.At <= until));

@@ -1,4 +1,5 @@
 using Interview.Web.Shared.Controls;
+using Interview.Data.Questions;
 using Interview.Playback.Formatting;
 using Interview.Practice.Coaching;
 using Interview.Practice.Estimates;
@@ -27,7 +28,9 @@ internal sealed class DayText(QuestionBank bank, SpokenQuestions spoken)
 
     /// <summary>The title of a topic, or of one of the learner's own questions.</summary>
     public string GetTopicTitle(DailyPlan day, string slug) =>
-        bank.FindTopic(slug)?.Title ?? day.Own.FirstOrDefault(question => question.Id == slug)?.Title ?? slug;
+        bank.FindTopic(slug)?.Title
+        ?? day.Own.FirstOrDefault(question => question.Id == slug)?.Title
+        ?? (OwnQuestions.IsOwn(slug) ? "A question that you deleted" : slug);
 
     /// <summary>Gets the title of an open gap.</summary>
     public string GetTitle(DailyPlan day, StudyGap gap)

@@ -56,10 +56,11 @@ internal sealed class PlanLog(FollowedPlan? plan)
     public string? FindSessionUrl(DateOnly day, DayItem item) => ListEvents<DayItemStarted>()
         .FirstOrDefault(entry => entry.Date == day && entry.ItemKey == item.Key)?.SessionUrl;
 
+    /// <summary>The log has one day's visits. After travel west, that day can be later than today.</summary>
     private IEnumerable<(TopicVisited Visited, DateTimeOffset At)> ListVisitEntries(DateOnly day) =>
         from entry in _entries
         let visited = entry.Event as TopicVisited
-        where visited?.Date == day
+        where visited?.Date >= day
         orderby visited.Index
         select (visited, entry.At);
 }

@@ -31,7 +31,8 @@ internal sealed class PlanLogWriter(FollowedPlans plans, SavedItemStore savedIte
     /// <summary>Stores the visits that a step has changed or begun.</summary>
     public Task SaveVisits(DailyPlan day, DayVisits visits)
     {
-        var entries = visits.All.Select((visit, index) => new TopicVisited(day.Date, index, visit))
+        var date = day.Log.ListDates<TopicVisited>().Append(day.Date).Max();
+        var entries = visits.All.Select((visit, index) => new TopicVisited(date, index, visit))
             .Skip(day.Coached.Visits.All.Length - 1)
             .ToList();
         return Write(day, entries, entry => entry is TopicVisited stored && stored.Index >= entries[0].Index);
@@ -43,6 +44,11 @@ internal sealed class PlanLogWriter(FollowedPlans plans, SavedItemStore savedIte
         var ended = new ActionTaken(day.Date, StudyActionKind.Ended);
         return Write(day, isEnded ? [ended] : [], entry => entry == ended);
     }
+
+    /// <summary>Once a learner has seen that their day is done, no new setting or answer may reopen it.</summary>
+    public Task KeepFinished(DailyPlan? day) => day is { Plan: not null, IsDone: true, Coached.IsEnded: false }
+        ? SetEnded(day, isEnded: true)
+        : Task.CompletedTask;
 
     /// <summary>Takes back one kind of action on some topics.</summary>
     public Task Undo(DailyPlan day, StudyActionKind kind, params IReadOnlyList<string> topics) => Write(
@@ -71,8 +77,9 @@ internal sealed class PlanLogWriter(FollowedPlans plans, SavedItemStore savedIte
 
         await plans.UpdateLog(day.User, added, entry => isRemoved?.Invoke(entry) == true || IsExpired(entry));
 
-        bool IsExpired(PlanEvent entry) =>
-            entry is DayStarted or DayItemStarted or TopicVisited && entry.Date != day.Date;
+        bool IsExpired(PlanEvent entry) => entry is TopicVisited
+            ? entry.Date < day.Date
+            : entry is DayStarted or DayItemStarted && entry.Date != day.Date;
     }
 
     /// <summary>Starts an interview plan, keeping an earlier plan's log, such as the designs read.</summary>

@@ -5,15 +5,15 @@ using Interview.Questions;
 
 namespace Interview.Web.Study.Today;
 
-/// <summary>The topics that Today and Progress count: the round's, or without a plan, those that aren't new.</summary>
+/// <summary>The topics that Today and Progress count: the plan's, or without a plan, those that aren't new.</summary>
 internal sealed class TopicOverview(QuestionBank bank, DailyPlan day)
 {
-    /// <summary>Whether the counted topics are the round's.</summary>
+    /// <summary>Whether the counted topics are the plan's.</summary>
     public bool IsRound => day.HasSchedule && Progress.Topics.Any(topic => topic.IsInRound);
 
     /// <summary>The slugs of the counted topics.</summary>
     public IReadOnlyList<string> Slugs =>
-        field ??= IsRound ? Progress.ExamTopics : [.. Started.Select(topic => topic.Slug)];
+        field ??= [.. IsRound ? Progress.PlanTopics.Select(topic => topic.Slug) : Started.Select(topic => topic.Slug)];
 
     /// <summary>The topics that aren't new, and that the learner hasn't left out.</summary>
     public IEnumerable<Topic> Started => bank.Topics

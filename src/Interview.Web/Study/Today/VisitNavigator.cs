@@ -32,7 +32,7 @@ internal sealed class VisitNavigator(DayItemUrls urls, PlanLogWriter planLog, Ti
     {
         var (planner, visits) = (day.Coached.Planner, day.Coached.Visits);
         var visit = visits.Open!;
-        if (teachesFirst)
+        if (teachesFirst && !planner.Steps.CanFinish(visit))
         {
             return await Save(day, planner.TeachFirst(visits));
         }

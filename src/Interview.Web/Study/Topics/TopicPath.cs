@@ -116,7 +116,8 @@ internal sealed class TopicPath(
     }
 
     private string? FindNewQuestionUrl() =>
-        outline.Questions.FirstOrDefault(question => question is not CodeQuestion && !skills.ContainsKey(question.Id))
+        outline.Questions.Where(question => outline.Situations.All(script => script.Id != question.Id))
+            .FirstOrDefault(question => question is not CodeQuestion && !skills.ContainsKey(question.Id))
             is { } next
             ? GetUrl(next, QuestionStatus.New)
             : null;
