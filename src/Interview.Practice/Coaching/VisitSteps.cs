@@ -14,6 +14,9 @@ public sealed class VisitSteps(DateOnly day, StudyProgress progress)
     private const double DecisionMinutes = 2;
     private const double SecondTryMinutes = 0.5;
 
+    /// <summary>A topic's situations after this many are its harder ones.</summary>
+    private const int FirstSituations = 2;
+
     /// <summary>After this many wrong answers in a row, visits start with the lesson.</summary>
     private const int MissesBeforeLessons = 2;
 
@@ -90,7 +93,7 @@ public sealed class VisitSteps(DateOnly day, StudyProgress progress)
         }
 
         var followsDecision = progress.Answers.GetValueOrDefault(subject) is { Last.IsDecision: true };
-        var situation = topic?.Situations.FirstOrDefault(other => !progress.SeenOn.ContainsKey(other.Id));
+        var situation = topic is null ? null : FindNewSituation(topic);
         var step = situation is null || followsDecision ? question : new VisitStep(StepKind.Explain, situation.Id);
         return step is null ? null : visit with { Step = step };
     }
@@ -132,6 +135,16 @@ public sealed class VisitSteps(DateOnly day, StudyProgress progress)
             _ => (taught with { Step = Ask(taught) }, LessonMinutes),
         };
         return next with { Minutes = visit.Minutes + minutes };
+    }
+
+    /// <summary>The harder situations wait until the topic is solid, or has no new question left.</summary>
+    private SyllabusSituation? FindNewSituation(SyllabusTopic topic)
+    {
+        var isReady = progress.GetStanding(topic.Slug) == TopicStanding.Solid
+            || topic.Questions.All(question => progress.SeenOn.ContainsKey(question.Id));
+        return topic.Situations
+            .Take(isReady ? topic.Situations.Length : FirstSituations)
+            .FirstOrDefault(situation => !progress.SeenOn.ContainsKey(situation.Id));
     }
 
     private VisitStep? Ask(Visit visit) =>
