@@ -10,11 +10,24 @@ namespace Interview.Web.Tests.Formats;
 /// </summary>
 internal static partial class ShownValues
 {
+    /// <summary>The title of one of the bank's subjects, which Progress shows. A stored quiz has the same.</summary>
+    private const string SubjectOnProgress = "Concurrency and locks";
+
     /// <summary>A day's drills and questions are now one row. The records also have each sum, which stays.</summary>
     private static readonly string[] MergedRows =
     [
         "e8edbd sees 1 of 2 on /progress", "e8edbd sees 0 of 2 on /progress", "3686b8 sees 1 of 2 on /progress",
         "dc4f86 sees 1 of 2 on /progress", "f73b69 sees 1 of 2 on /progress", "f73b69 sees 0 of 2 on /progress",
+    ];
+
+    /// <summary>Progress no longer counts each subject's solid topics, or the points that a take checked off.</summary>
+    private static readonly string[] RemovedMeasures =
+    [
+        .. from user in "9ae0ad 8d8295 042d5e 1a0038".Split(' ') select $"{user} sees 0 of 1 on /progress",
+        .. from user in "e3caa6 bd7e45 b4db9d 5d5423 318bd0 e340c0 44f42b 112976 5b1dbf".Split(' ')
+           from topics in "9 4".Split(' ')
+           select $"{user} sees 0 of {topics} on /progress",
+        "0291f4 sees 0 of 2 on /progress", "0291f4 sees 0 of 4 on /progress",
     ];
 
     public static async Task Check(ReleasedDatabase released, UpgradedApp app)
@@ -41,10 +54,11 @@ internal static partial class ShownValues
 
         var recorded = await File.ReadAllLinesAsync(file, TestContext.Current.CancellationToken);
         var lost = recorded.ExceptBy(shown.Select(RemovePlace), RemovePlace, StringComparer.Ordinal)
-            .Except(MergedRows, StringComparer.Ordinal)
+            .Except([.. MergedRows, .. RemovedMeasures], StringComparer.Ordinal)
             .Select(line => $"lost: {line}");
         var leaked = shown.Except(recorded, StringComparer.Ordinal)
             .Where(line => line.Split(' ')[1] == "reads")
+            .Where(line => !line.EndsWith($" reads {SubjectOnProgress}", StringComparison.Ordinal))
             .Select(line => $"leaked: {line}");
         Assert.NotEmpty(recorded);
         Assert.True(!lost.Any() && !leaked.Any(), string.Join('\n', lost.Concat(leaked)));

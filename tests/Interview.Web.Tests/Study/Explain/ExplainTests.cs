@@ -200,8 +200,10 @@ public sealed class ExplainTests(AppWithClock app) : PlanTest(app)
         Assert.Equal("Shaky", await ReadStanding(Raft));
         var progress = await Browser.Page("/progress");
         Assert.Equal("0 of 2 correct", progress.Read("#subjects .figure"));
-        var totals = progress.QuerySelectorAll(".totals .figure").Select(Text);
-        Assert.Equal(["0 of 2"], totals.Where(total => total.Contains(" of ", StringComparison.Ordinal)));
+        Assert.EndsWith(
+            isQuestionFirst ? "None yet" : "0 of 2",
+            progress.Read(".totals > :contains('Decisions')"),
+            StringComparison.Ordinal);
 
         async Task AnswerBoth(bool isRight)
         {

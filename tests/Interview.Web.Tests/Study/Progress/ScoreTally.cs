@@ -11,25 +11,10 @@ internal sealed class ScoreTally
 {
     private readonly List<Entry> _answers = [];
 
-    /// <summary>The rows of mocks and code.</summary>
-    private readonly List<(DateOnly Day, string Kind, int Correct, int Total)> _others = [];
-
-    /// <summary>Whether each decision that counted worked, oldest first.</summary>
-    public List<bool> Decisions { get; } = [];
-
-    /// <summary>The questions whose latest answer is wrong.</summary>
-    public List<string> Mistakes =>
-    [
-        .. _answers.OrderBy(answer => answer.At)
-            .GroupBy(answer => answer.Question, StringComparer.Ordinal)
-            .Where(answers => !answers.Last().IsCorrect)
-            .Select(answers => answers.Key),
-    ];
-
     /// <summary>The number of quizzes that were left open.</summary>
     public int Unfinished { get; set; }
 
-    public List<(DateOnly Day, string Kind, int Correct, int Total)> Rows
+    private List<(DateOnly Day, string Kind, int Correct, int Total)> Rows
     {
         get
         {
@@ -38,7 +23,7 @@ internal sealed class ScoreTally
             var rows = counted.OrderBy(answer => answer.At)
                 .GroupBy(answer => (answer.Kind, answer.Sitting, Day: answer.Sitting is null ? answer.Day : default))
                 .Select(row => (row.Last().Day, row.Key.Kind, row.Count(answer => answer.IsCorrect), row.Count()));
-            return [.. rows, .. _others];
+            return [.. rows];
         }
     }
 
@@ -52,9 +37,6 @@ internal sealed class ScoreTally
             _answers.Add(new Entry(question.Id, sitting?.Kind ?? "Questions", sitting?.Id, at, day, isCorrect));
         }
     }
-
-    public void AddRow(DateOnly day, string kind, int correct = 0, int total = 0) =>
-        _others.Add((day, kind, correct, total));
 
     /// <summary>Compares the rows, their tries, the totals, and the chart of a list that fits on one page.</summary>
     public void AssertMatches(IParentNode progress)
@@ -90,8 +72,7 @@ internal sealed class ScoreTally
         }
 
         var tests = Count("taken", Unfinished, "Quiz", "Exam", "Mock");
-        var decisions = Decisions.Count == 0 ? "None yet" : Format(Decisions.Count(held => held), Decisions.Count);
-        string[] expected = [tests, Sum("Questions"), decisions, "None yet", Count("solved", 0, "Code")];
+        string[] expected = [tests, Sum("Questions"), "None yet", "None yet", "None yet"];
         Assert.Equal(expected, progress.QuerySelectorAll(".totals > *").Select(total => total.Read("span")));
 
         string Count(string verb, int leftOut, params string[] kinds)

@@ -1,6 +1,8 @@
+using Interview.Web.Study.Quizzes;
 using Interview.Web.Study.Topics;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Study.Explain;
+using Interview.Web.Tests.Study.Progress;
 using Interview.Web.Tests.Study.Today;
 
 namespace Interview.Web.Tests.Study.Topics;
@@ -25,20 +27,15 @@ public sealed class TopicTests(AppWithClock app) : PlanTest(app)
     }
 
     [Fact]
-    public async Task Progress_has_the_names_that_the_quiz_taught_and_no_answered_topic_is_new()
+    public async Task Progress_has_every_topic_of_the_quiz_and_no_answered_topic_is_new()
     {
         await TakeQuiz(wrong: 0);
-        var afterQuiz = await Browser.Page("/progress");
-        await Browser.Answer("messaging/retries-after-an-outage", ("help", "reveal"));
-        var later = await Browser.Page("/progress");
 
-        foreach (var name in new[] { "Scatter-gather", "Quorum loss", "Bulkhead" })
-        {
-            Assert.NotNull(afterQuiz.QuerySelector($"#subjects li:contains('{name}')"));
-            Assert.Equal("Started", later.Read($"#subjects li:contains('{name}') .standing"));
-        }
+        var standings = (await Browser.Page("/progress")).ReadStandings();
 
-        Assert.Empty(later.QuerySelectorAll("[data-standing=New]"));
+        var topics = Bank.FindQuiz(MainQuiz.Slug)!.Questions.Select(question => question.Topic);
+        Assert.Equal(topics.ToHashSet(StringComparer.Ordinal), standings.Keys.ToHashSet(StringComparer.Ordinal));
+        Assert.All(standings.Values, standing => Assert.Equal("Started", standing));
     }
 
     [Fact]

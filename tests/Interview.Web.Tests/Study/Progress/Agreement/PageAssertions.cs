@@ -145,7 +145,7 @@ internal sealed class PageAssertions(HttpClient browser, QuestionBank bank, Lear
         // Besides topics, the test does only the day's exercise.
         var isCoded = model.MorningList[Activity.Code] is { } code && model.DoneExercises.Contains(code.Subjects[0]);
         var done = list.QuerySelectorAll("li[data-done]").Select(ReadText)
-            .Where(title => !title.Contains("topic", StringComparison.OrdinalIgnoreCase));
+            .Where(title => !title.StartsWith("Your topics", StringComparison.Ordinal));
         Assert.Equal(isCoded ? 1 : 0, done.Count());
     }
 
