@@ -71,9 +71,8 @@ public sealed class StudyProgress(Syllabus syllabus, Goal goal)
         .Concat(AnsweredOutsideSyllabus)
         .Where(topic => !IsExcluded(topic));
 
-    /// <summary>The topics of the round or the preset, and those that they build on, in teaching order.</summary>
-    public IEnumerable<SyllabusTopic> PlanTopics =>
-        Topics.Reverse().SkipWhile(topic => !topic.IsRequired).Reverse();
+    /// <summary>The topics of the round or the preset, in teaching order.</summary>
+    public IEnumerable<SyllabusTopic> PlanTopics => Topics.Where(topic => topic.IsRequired);
 
     /// <summary>The plan's topics that haven't had their first visit, in teaching order.</summary>
     public IEnumerable<SyllabusTopic> Unvisited => PlanTopics.Where(topic => !WasVisited(topic.Slug));
