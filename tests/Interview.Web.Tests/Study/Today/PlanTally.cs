@@ -97,13 +97,12 @@ internal sealed partial class PlanTally(QuestionBank bank, List<string> planTopi
             answers.WasVisited(topic) || standing == "Shaky" || !Missed.Any(), $"{topic} comes before a miss.");
         Assert.True(
             answers.WasVisited(topic) || standing != "Started" || Count("New") == 0, $"{topic} comes before new ones.");
-        Assert.True(standing != "Solid" || answers.Answers.FindLast(IsVisit)?.Day.AddDays(7) > _day is false, topic);
+        var backOn = answers.Answers.FindLast(answer => answer.Topic == topic)?.Day.AddDays(answers.GetWait(topic));
+        Assert.True(standing != "Solid" || !answers.WasVisited(topic) || backOn <= _day, $"{topic} is back early.");
         Assert.True(_visitedToday.Add(topic), $"{topic} has two visits in a day.");
         Assert.Equal(_announced ?? GetTitle(topic), GetTitle(topic));
         _announced = null;
         _sitting.Add((topic, standing));
-
-        bool IsVisit(AnswerTally.Entry answer) => answer.Topic == topic && !answer.IsInTest;
     }
 
     public void Spend(double stepMinutes)
@@ -138,7 +137,7 @@ internal sealed partial class PlanTally(QuestionBank bank, List<string> planTopi
         string Describe((string Topic, string Before) visit)
         {
             var now = answers.GetStanding(visit.Topic);
-            return $"{GetTitle(visit.Topic)}: {(now == visit.Before ? now : $"{visit.Before} → {now}")}";
+            return $"{GetTitle(visit.Topic)}: {(now == visit.Before ? now : $"{visit.Before} →{now}")}";
         }
     }
 

@@ -94,7 +94,7 @@ public sealed class TimeZoneTests(AppWithClock app) : PlanTest(app), IAsyncLifet
     [Fact]
     public async Task Answers_keep_their_day_while_two_devices_alternate()
     {
-        await VisitTopicsInBerlin();
+        await _berlin.Answer("replication/quorum-two-down", ("help", "reveal"));
 
         for (var visit = 0; visit < 30; visit++)
         {

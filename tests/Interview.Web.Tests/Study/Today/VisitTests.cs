@@ -114,6 +114,7 @@ public sealed class VisitTests(AppWithClock app) : PlanTest(app)
         student.Misses = _ => false;
         var missed = await OpenQuestion(student);
         await Browser.AnswerAt(missed, Bank.FindAt(missed), isRight: false);
+        await Next(missed);
         var again = await StudyUntil(student, "since=");
         var before = (await Browser.Page("/progress")).Read("main");
         Assert.Equal(Bank.FindAt(missed).Id, Bank.FindAt(again).Id);
@@ -124,7 +125,7 @@ public sealed class VisitTests(AppWithClock app) : PlanTest(app)
 
         Assert.Equal(before, (await Browser.Page("/progress")).Read("main"));
         var summary = await Browser.Page(await Next(again));
-        Assert.Equal("New → Shaky", summary.Read(".sitting-end li span"));
+        Assert.Equal("Shaky", summary.Read(".sitting-end li .standing"));
         Assert.Equal("Back tomorrow", summary.Read(".sitting-end li small"));
     }
 
