@@ -23,6 +23,7 @@ public sealed class SituationTests : IDisposable
               - { need: Reads are fresh., always: read_sees_write, headline: It's stale., reply: "You read {r}." }
               - { need: One can fail., cases: [down=1], always: works = 'both', headline: It stops., reply: It stops. }
             lesson: Two and two overlap.
+            answer: I'd write to two, and read two.
             harder:
               scenario: quorum?n=4&r=2
               situation: You have four, and read two.
@@ -41,6 +42,7 @@ public sealed class SituationTests : IDisposable
               - { text: The first reply, reply: It may be stale. }
               - { text: Neither, reply: One has the write. }
             lesson: It isn't a vote.
+            answer: The higher version is the later write.
         """;
 
     private readonly ContentFolder _folder = new();
@@ -53,7 +55,7 @@ public sealed class SituationTests : IDisposable
     [Fact]
     public void A_decision_holds_exactly_when_the_quorums_overlap_and_each_can_spare_a_replica()
     {
-        var prompt = _folder.Write(Path, Good).Load().FindSituations("replication/quorum")!.Scripts[0].First;
+        var prompt = Read(Good)[0].First;
 
         foreach (var options in prompt.ListCombinations())
         {
@@ -64,6 +66,37 @@ public sealed class SituationTests : IDisposable
             Assert.Equal(w + r <= 3, decision.Reply?.Plain == FormattableString.Invariant($"You read {r}."));
         }
     }
+
+    [Fact]
+    public void A_harder_block_is_a_situation_after_the_two_takes_and_inherits_no_answer() => Assert.Equal(
+        [
+            ("three", "You have three replicas.", "I'd write to two, and read two."),
+            ("vote", "Two replicas disagree.", "The higher version is the later write."),
+            ("three-harder", "You have four, and read two.", null),
+        ],
+        Read(Good).Select(script => (script.Id, script.First.Situation.Plain, script.Answer)));
+
+    [Fact]
+    public void A_harder_situation_can_have_its_own_answer()
+    {
+        var text = Good.Replace("ask: And now?", "ask: And now?\n      answer: Three.", StringComparison.Ordinal);
+
+        Assert.Equal("Three.", Read(text)[2].Answer);
+    }
+
+    [Fact]
+    public void A_take_needs_no_harder_block()
+    {
+        var start = Good.IndexOf("    harder:", StringComparison.Ordinal);
+        var text = Good[..start] + Good[Good.IndexOf("  - id: vote", StringComparison.Ordinal)..];
+
+        Assert.Empty(Lint(text));
+        Assert.Equal(["three", "vote"], Read(text).Select(script => script.Id));
+    }
+
+    [Fact]
+    public void The_guess_chance_is_the_share_of_decisions_that_work() => Assert.Equal(
+        [1.0 / 9, 1.0 / 3, 1.0 / 3], Read(Good).Select(script => DecisionJudge.ComputeGuessChance(script.First)));
 
     [Theory]
     [InlineData("[down=1]", "[down=2]", "has no combination that holds")]
@@ -76,6 +109,7 @@ public sealed class SituationTests : IDisposable
     [InlineData("always: works = 'both', headline: No", "always: w < 4, headline: No", "none of the run's results")]
     [InlineData("The higher version }", "The higher version, reply: No. }", "of which one is correct")]
     [InlineData("id: vote", "id: three", "two different takes")]
+    [InlineData("id: vote", "id: three-harder", "two different takes")]
     [InlineData(", Each has a cost.", "", "has 2 points")]
     public void Lint_finds_what_cannot_run_or_could_be_guessed(string text, string replacement, string problem)
     {
@@ -83,6 +117,9 @@ public sealed class SituationTests : IDisposable
 
         Assert.Contains(faults, fault => fault.Problem.Contains(problem, StringComparison.Ordinal));
     }
+
+    private List<TakeScript> Read(string text) =>
+        [.. _folder.Write(Path, text).Load().FindSituations("replication/quorum")!.Scripts];
 
     private List<Fault> Lint(string text) =>
         [.. AnswerProof.Lint(_folder.Write(Path, text).Load()).Where(fault => fault.File == Path)];

@@ -173,6 +173,25 @@ public abstract class MergeTests(Database database)
     }
 
     [Fact]
+    public async Task The_account_gets_the_visitors_visits_only_for_days_on_which_it_has_none()
+    {
+        var owner = await TestTeam.Account(database);
+        var visitor = await database.Visitors.Create(Learner.Cancel);
+        await MakePlan(owner, minutes: 60, daysLeft: 20);
+        await MakePlan(visitor, minutes: 30, daysLeft: 5);
+        var (own, earlier) = ($"visit {Today:O} 0 a/own", $"visit {Today.AddDays(-1):O} 0 a/earlier");
+        string[] clashing = [$"visit {Today:O} 0 a/first", $"visit {Today:O} 1 a/second"];
+        await database.Plans.UpdateCompleted(owner, [own], _ => false, Learner.Cancel);
+        await database.Plans.UpdateCompleted(visitor, [earlier, .. clashing], _ => false, Learner.Cancel);
+
+        await database.SignIn(owner, visitor);
+
+        var plan = await database.Plans.FindLatest(owner, Learner.Cancel);
+        Assert.Equal(
+            [$"interview {Today.AddDays(20):O}", earlier, own], plan!.Ticks.Keys.Order(StringComparer.Ordinal));
+    }
+
+    [Fact]
     public async Task An_account_whose_interview_is_over_gets_the_visitors_and_keeps_its_level()
     {
         var owner = await TestTeam.Account(database);

@@ -16,7 +16,7 @@ internal static class SampleTake
     private static readonly DecisionPrompt Prompt = new(
         RichText.Of("Three."), "How many?", [Options], RichText.Of("."));
 
-    public static Take New { get; } = new("a/b", new("first", Prompt, Harder: null, ["A"], "B"), Counts: true);
+    public static Take New { get; } = new("a/b", new("first", Prompt, ["A"], "B"), Counts: true);
 
     public static Take Answer(this Take take, string text) =>
         new TakeHandler(take, new StepCommand(StepAction.Answer, take.Version) { Texts = [text] }).Handle();

@@ -9,7 +9,8 @@ namespace Interview.Data.Tests.Explain;
 internal static class StoredExplanations
 {
     public static Task AddTake(this Database database, Guid user, string text) => database.Services
-        .GetRequiredService<Takes>().TrySave(user, SampleTake.New, SampleTake.New.Answer(text), SampleTake.Day);
+        .GetRequiredService<Takes>()
+        .TrySave(user, SampleTake.New, SampleTake.New.Commit(1).Answer(text), SampleTake.Day);
 
     public static async Task AddShortMock(this Database database, Guid user, string text, bool isFinished = true)
     {

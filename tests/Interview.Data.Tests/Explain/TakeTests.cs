@@ -26,46 +26,53 @@ public abstract class TakeTests(Database database)
     public async Task A_second_tab_cannot_replace_the_first_decision()
     {
         var user = await database.Visitors.Create(Learner.Cancel);
-        var take = await Load(user, await Start(user));
-        await Takes.TrySave(user, take, take.Commit(0), SampleTake.Day);
+        var id = await Start(user, option: 0);
 
-        Assert.Null(await Takes.TrySave(user, take, take.Commit(1), SampleTake.Day));
+        Assert.Null(await Start(user, option: 1));
 
-        Assert.Equal("Too few.", (await Load(user, take.Id)).First.Shown!.Reply!.Plain);
+        Assert.Equal("Too few.", (await Load(user, id)).Decision!.Reply!.Plain);
     }
 
     [Fact]
-    public async Task A_take_has_the_day_and_the_verdict_of_its_first_decision()
+    public async Task A_second_tab_cannot_replace_the_answer_to_the_pushback()
     {
         var user = await database.Visitors.Create(Learner.Cancel);
         var take = await Load(user, await Start(user));
-        await Takes.TrySave(user, take, take.Commit(0), SampleTake.Day.AddDays(1));
-        take = await Load(user, take.Id);
+        await Takes.TrySave(user, take, take.Answer("First."), SampleTake.Day);
 
-        await Takes.TrySave(user, take, take.Commit(1), SampleTake.Day.AddDays(2));
+        Assert.Null(await Takes.TrySave(user, take, take.Answer("Second."), SampleTake.Day));
 
-        var past = Assert.Single(await Takes.ListForUser(user, Learner.Cancel));
-        Assert.Equal((SampleTake.Day.AddDays(1), false), (past.Day, past.Held));
+        Assert.Equal("First.", (await Load(user, take.Id)).Words);
     }
 
-    [Theory, InlineData(0, false), InlineData(2, false), InlineData(3, true)]
-    public async Task A_visitor_s_take_counts_after_signing_in_only_if_the_account_s_would_have(int days, bool counts)
+    [Fact]
+    public async Task A_take_has_the_day_and_the_verdict_of_its_decision()
+    {
+        var user = await database.Visitors.Create(Learner.Cancel);
+        var take = await Load(user, await Start(user));
+
+        await Takes.TrySave(user, take, take.Answer("Two."), SampleTake.Day.AddDays(2));
+
+        var past = Assert.Single(await Takes.ListForUser(user, Learner.Cancel));
+        Assert.Equal((SampleTake.Day, true, null), (past.Day, past.Held, past.Said));
+    }
+
+    [Fact]
+    public async Task Signing_in_keeps_the_decisions_of_both_learners_in_order()
     {
         var account = await TestTeam.Account(database);
         var visitor = await database.Visitors.Create(Learner.Cancel);
-        var failed = await Load(account, await Start(account));
-        await Takes.TrySave(account, failed, failed.Commit(0), SampleTake.Day);
+        await Start(account, option: 0);
         database.Clock.Advance(TimeSpan.FromMinutes(1));
-        var held = await Load(visitor, await Start(visitor));
-        await Takes.TrySave(visitor, held, held.Commit(1), SampleTake.Day.AddDays(days));
+        await Start(visitor, option: 1);
 
         await database.SignIn(account, visitor);
 
-        Assert.Equal([true, counts], (await Takes.ListForUser(account, Learner.Cancel)).Select(take => take.Counts));
+        Assert.Equal([false, true], (await Takes.ListForUser(account, Learner.Cancel)).Select(take => take.Held));
     }
 
-    private Task<Guid?> Start(Guid user) =>
-        Takes.TrySave(user, SampleTake.New, SampleTake.New.Answer("Two."), SampleTake.Day);
+    private Task<Guid?> Start(Guid user, int option = 1) =>
+        Takes.TrySave(user, SampleTake.New, SampleTake.New.Commit(option), SampleTake.Day);
 
     private async Task<Take> Load(Guid user, Guid? id) => (await Takes.Find(user, id!.Value, Learner.Cancel))!;
 }

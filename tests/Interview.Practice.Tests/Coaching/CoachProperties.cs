@@ -17,13 +17,23 @@ public sealed class CoachProperties
         Assert.All(morning.Outlook.Days, ahead => Assert.InRange(ahead.Minutes, 0, learner.Goal.Minutes));
         var isLastDay = morning.Countdown.GetDaysLeft(morning.List.Day) == 1;
         var isBehind = (morning.List[Activity.Exam] ?? morning.List[Activity.TimedDesign]) is not null
-            || morning.Progress.Unstarted.Any(topic => topic.IsEssential);
+            || morning.Progress.Unvisited.Any(topic => topic.IsEssential);
         Assert.InRange(isLastDay && !isBehind ? morning.List.Minutes : 0, 0, 45);
     });
 
     [Fact]
     public void Nothing_vanishes_or_jumps_during_a_day() => ForAnyPlan(evening: (learner, day, morning) =>
-        Assert.Equal(Lines(morning.List), Lines(learner.On(day).List)));
+        Assert.Equal(Lines(morning.List.WithTopics(null)), Lines(learner.On(day).List.WithTopics(null))));
+
+    /// <summary>The last visit can begin with 3 minutes left and take 5.5. Up to three second tries follow.</summary>
+    [Fact]
+    public void The_visits_fit_their_minutes_and_a_topic_gets_one_a_day() => ForAnyPlan(evening: (learner, day, _) =>
+    {
+        var evening = learner.On(day);
+
+        Assert.InRange(evening.List.Minutes, 0, learner.Goal.Minutes + 2.5 + 1.5);
+        Assert.Distinct(evening.Visits.All.Select(visit => (visit.Subject, visit.Reason == VisitReason.SecondTry)));
+    });
 
     [Fact]
     public void Two_calls_give_the_same_days() => ForAnyPlan((learner, day, morning) =>
@@ -45,15 +55,6 @@ public sealed class CoachProperties
     });
 
     [Fact]
-    public void A_missed_topic_gets_its_mistake_before_another_question() => ForAnyPlan((learner, _, morning) =>
-        Assert.All(morning.List[Activity.Reviews]?.Lessons ?? [], lesson =>
-        {
-            var last = learner.Answers.DistinctBy(answer => (answer.Day, answer.Question))
-                .Last(answer => learner.Syllabus.TopicOf(answer.Question) == lesson.Subject);
-            Assert.Equal(last.IsRight || last.Question == lesson.Steps[^1].Question ? null : last, lesson.Mistake);
-        }));
-
-    [Fact]
     [Trait("Category", "Slow")]
     public void Before_the_last_three_days_no_design_is_timed_until_one_was_guided()
     {
@@ -70,30 +71,30 @@ public sealed class CoachProperties
     }
 
     [Fact]
-    public void A_correct_answer_is_asked_again_only_if_its_topic_has_no_other() => ForAnyPlan((learner, _, morning) =>
+    public void A_question_is_asked_again_only_if_its_topic_has_no_other() => ForAnyPlan((learner, _, morning) =>
     {
         var seen = learner.Answers.Select(answer => answer.Question).ToHashSet();
-        var repeated = morning.List.Items.SelectMany(item => item.ToAnswer)
-            .Where(id => seen.Contains(id) && learner.Answers.Last(answer => answer.Question == id).IsRight);
+        var repeated = learner.Syllabus.Topics
+            .Where(topic => morning.Planner.Steps.FindQuestion(topic.Slug) is { } id && seen.Contains(id));
 
-        Assert.All(
-            repeated.SelectMany(id => learner.Syllabus.FindTopic(id.Split('#')[0])!.QuestionsFor(learner.Goal.Level)),
-            question => Assert.Contains(question.Id, seen));
+        Assert.Empty(repeated.SelectMany(topic => topic.Questions).Select(question => question.Id).Except(seen));
     });
 
     [Fact]
     public void A_rounds_topics_come_before_others_or_are_named_as_left_out() => ForAnyPlan((learner, _, morning) =>
     {
-        var planned = morning.Outlook.Days.Prepend(morning.List)
-            .SelectMany(list => list[Activity.NewTopics]?.Subjects ?? []).ToList();
-        var left = morning.Progress.Unstarted.Where(topic => topic.IsInRound).Select(topic => topic.Slug).ToList();
+        var planned = morning.Outlook.Days.SelectMany(list => list[Activity.Topics]?.Subjects ?? []).ToList();
+        var left = morning.Progress.Unvisited.Select(topic => topic.Slug).ToList();
+        var omitted = morning.Outlook.Omitted.Select(topic => topic.Slug).ToList();
 
-        Assert.Empty(planned.Take(left.Count).Except(left));
-        Assert.Equal(left.Except(planned), morning.Outlook.Omitted.Select(topic => topic.Slug).Intersect(left));
+        var firstNew = morning.Queue.List().Where(next => next.Reason == VisitReason.New).Select(next => next.Subject);
+        Assert.Empty(firstNew.SkipWhile(learner.Syllabus.IsInRound).Intersect(left));
+        Assert.Empty(planned.Intersect(omitted));
+        Assert.Equal(morning.Countdown.Interview is null ? [] : left.Except(planned), omitted.Intersect(left));
     });
 
     [Theory, InlineData(45), InlineData(90), InlineData(120)]
-    public void Every_design_plan_reads_on_day_one_rehearses_and_explains_daily(int minutes) =>
+    public void Every_design_plan_reads_on_day_one_rehearses_and_visits_topics_daily(int minutes) =>
         Assert.All(Enumerable.Range(1, 15), days =>
         {
             var learner = new Learner(Learner.For(days, minutes: minutes)) { Syllabus = SavedSyllabus.WithRound };
@@ -102,9 +103,7 @@ public sealed class CoachProperties
 
             Assert.NotNull(lists[0][Activity.ReadDesign]);
             Assert.Contains(lists, list => list[Activity.GuidedDesign] is not null);
-            Assert.All(lists, list => Assert.True(
-                list.Items.SelectMany(item => item.Lessons).Any(lesson => lesson.Has(StepKind.Explain))
-                || (minutes == 45 && list.Minutes > 35)));
+            Assert.All(lists, list => Assert.True(list[Activity.Topics] is not null || list.Minutes > minutes - 3));
         });
 
     private static string[] Lines(DayList list) =>

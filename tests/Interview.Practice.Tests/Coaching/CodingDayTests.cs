@@ -35,9 +35,9 @@ public sealed class CodingDayTests
     {
         var goal = Learner.For(40, minutes: minutes);
 
-        var first = Coach.Plan(WithCode, goal, new StudyHistory([], [], []), Learner.Monday);
+        var first = new CoachedDay(WithCode, goal, new StudyHistory([], [], []), Learner.Monday);
 
-        var coding = first.Outlook.Days.Insert(0, first.List).Where(day => day[Activity.Code] is not null).ToList();
+        var coding = first.Outlook.Days.Where(day => day[Activity.Code] is not null).ToList();
         Assert.Equal(["easy", "hard"], coding.Select(day => day[Activity.Code]!.Subjects[0]));
         Assert.All(coding, day => Assert.InRange(day.Minutes, 0, minutes));
         Assert.All(
@@ -47,5 +47,5 @@ public sealed class CodingDayTests
     }
 
     private static DayList List(Goal goal, int day, params StudyAction[] deeds) =>
-        Coach.Plan(WithCode, goal, new StudyHistory([], deeds, []), Learner.Monday.AddDays(day - 1)).List;
+        new CoachedDay(WithCode, goal, new StudyHistory([], deeds, []), Learner.Monday.AddDays(day - 1)).List;
 }

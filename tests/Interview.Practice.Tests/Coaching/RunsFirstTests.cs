@@ -27,7 +27,7 @@ public sealed class RunsFirstTests
         var asked = new List<string>();
         while (asked.Count < Questions.Length)
         {
-            asked.Add(Lesson.DrawQuestion("topic", _progress));
+            asked.Add(new VisitSteps(Learner.Monday, _progress).FindQuestion("topic")!);
             _progress.Apply(new DayAnswer(Learner.Monday, asked[^1], IsRight: false));
         }
 

@@ -41,9 +41,8 @@ internal static class SavedSyllabus
                 new SyllabusQuestion($"{words[1]}#{index}", Number(pair[0]), Number(pair[1]))),
         ])
     {
-        Situations = ["first", "second"],
+        Situations = [new($"{words[1]}#first", words[5] != "-"), new($"{words[1]}#second", words[5] != "-")],
         HasChallenge = words[5] != "-",
-        HasCue = true,
     };
 
     private static int Number(string text) => int.Parse(text, CultureInfo.InvariantCulture);

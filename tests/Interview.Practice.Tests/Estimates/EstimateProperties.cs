@@ -12,6 +12,9 @@ public sealed class EstimateProperties
     private static readonly string[] Topics = ["a", "b", "c", "d", "e"];
     private static readonly double[] GuessChances = [0, 1.0 / 15, 0.25, 0.5];
 
+    private static readonly Familiarity[] Repeats =
+        [Familiarity.SeenToday, Familiarity.SeenEarlier, Familiarity.SeenEarlierWithNoneNew];
+
     [Fact]
     public void A_correct_answer_lowers_no_chance_standing_or_forecast() => ForEachAnswer((before, answer, after) =>
     {
@@ -91,7 +94,7 @@ public sealed class EstimateProperties
     }
 
     private static void Record(TopicEstimates estimates, Answer answer) =>
-        estimates.Record(DateOnly.MinValue, answer.Topic, answer.IsRight, answer.GuessChance, answer.Familiarity);
+        estimates.Record(answer.Day, answer.Topic, answer.IsRight, answer.GuessChance, answer.Familiarity);
 
     private static IEnumerable<List<Answer>> CreateLogs() => Enumerable.Range(0, Logs).Select(CreateLog);
 
@@ -105,13 +108,19 @@ public sealed class EstimateProperties
         {
             var topic = Topics[random.Next(Topics.Length)];
             var isRepeat = log.Exists(answer => answer.Topic == topic) && random.Next(3) == 0;
-            var repeat = random.Next(4) == 0 ? Familiarity.SeenToday : Familiarity.SeenEarlier;
+            var repeat = Repeats[random.Next(Repeats.Length)];
             var guessChance = GuessChances[random.Next(GuessChances.Length)];
-            log.Add(new(topic, random.NextDouble() < accuracy, guessChance, isRepeat ? repeat : Familiarity.New));
+            log.Add(new(topic, random.NextDouble() < accuracy, guessChance, isRepeat ? repeat : Familiarity.New)
+            {
+                Day = DateOnly.FromDayNumber(log.Count / 10),
+            });
         }
 
         return log;
     }
 
-    private sealed record Answer(string Topic, bool IsRight, double GuessChance, Familiarity Familiarity);
+    private sealed record Answer(string Topic, bool IsRight, double GuessChance, Familiarity Familiarity)
+    {
+        public DateOnly Day { get; init; }
+    }
 }

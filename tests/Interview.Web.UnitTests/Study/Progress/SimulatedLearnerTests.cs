@@ -29,11 +29,12 @@ public sealed class SimulatedLearnerTests(ITestOutputHelper output)
     [Trait("Category", "Sampled")]
     public void The_plans_exam_is_about_the_round()
     {
-        var questions = Study("85% right", Sweep.Count(Seeds))
-            .SelectMany(learner => learner.ExamQuestions).ToList();
+        var answers = Study("85% right", Sweep.Count(Seeds))
+            .SelectMany(learner => learner.Answers).Where(answer => answer.IsInExam).ToList();
 
-        Assert.NotEmpty(questions);
-        Assert.Empty(questions.Select(question => question.Topic).Except(SimulatedLearner.Round));
+        Assert.NotEmpty(answers);
+        Assert.All(
+            answers, answer => Assert.Contains(TestContent.Bank.Find(answer.Question)!.Topic, PlanFollower.Round));
     }
 
     [Theory, MemberData(nameof(Kinds))]
@@ -69,7 +70,8 @@ public sealed class SimulatedLearnerTests(ITestOutputHelper output)
     private static bool IsEverTold(SimulatedLearner learner)
     {
         var scores = ScoreList.Empty;
-        foreach (var (index, answer) in learner.Answers.Index().Where(entry => !entry.Item.IsInExam))
+        var questions = learner.Answers.Where(answer => answer is { IsInExam: false, IsDecision: false });
+        foreach (var (index, answer) in questions.Index())
         {
             var at = DateTimeOffset.UnixEpoch.AddMinutes(index);
             scores = scores.Add([new(answer.Question, AnswerKind.Question, at, answer.Day, answer.IsRight)], []);
@@ -87,6 +89,6 @@ public sealed class SimulatedLearnerTests(ITestOutputHelper output)
 
     /// <summary>Gets the share of the round's topics that have a standing on the last evening.</summary>
     private static double GetShare(List<SimulatedLearner> learners, TopicStanding standing) => learners
-        .SelectMany(learner => SimulatedLearner.Round.Select(learner.Evenings[^1].GetStanding))
+        .SelectMany(learner => PlanFollower.Round.Select(learner.Evenings[^1].GetStanding))
         .Average(other => other == standing ? 1 : 0);
 }
