@@ -53,17 +53,11 @@ public abstract class PlanTest
     protected IEnumerable<string> ListDefaultTopics() =>
         Bank.Ranking.Where(entry => entry.Rounds.Contains(RoundKind.Distributed)).Select(entry => entry.Topic);
 
-    /// <summary>Adds everything that some topics build on.</summary>
-    protected IEnumerable<string> AddPrerequisites(IEnumerable<string> topics) => topics
-        .SelectMany(topic => AddPrerequisites(
-            Bank.Ranking.Where(entry => entry.Topic == topic).SelectMany(entry => entry.Prerequisites)).Append(topic))
-        .Distinct(StringComparer.Ordinal);
-
-    /// <summary>Takes the plan's topics out of the way, as if they had been checked off yesterday.</summary>
+    /// <summary>Takes the round's topics out of the way, as if they had been checked off yesterday.</summary>
     private protected Task SkipRoundTopics(Student student)
     {
-        var ticks = AddPrerequisites(Bank.Ranking.Where(entry => !entry.Rounds.IsEmpty).Select(entry => entry.Topic))
-            .Select(topic => $"Closed {In(-1)} {topic}");
+        var ticks = Bank.Ranking.Where(entry => !entry.Rounds.IsEmpty)
+            .Select(entry => $"Closed {In(-1)} {entry.Topic}");
         return App.Services.GetRequiredService<FollowedPlans>()
             .UpdateCompleted(student.User, [.. ticks], _ => false, TestContext.Current.CancellationToken);
     }

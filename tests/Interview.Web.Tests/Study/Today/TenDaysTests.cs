@@ -51,13 +51,13 @@ public sealed class TenDaysTests(AppWithClock app, ITestOutputHelper output) : P
 
     [Theory]
     [InlineData("weak", 45, 0.3, 0.7, 18, 0, 12)]
-    [InlineData("strong", 90, 0.9, 0.9, 3, 23, 45)]
+    [InlineData("strong", 90, 0.9, 0.9, 3, 21, 42)]
     [InlineData("guesser", 45, null, null, 22, 0, 0)]
     public async Task Every_day_all_pages_match_a_tally(
         string learner, int minutes, double? firstSkill, double? lastSkill, int mistakes, int minSolid, int maxSolid)
     {
         _student = await Start(10, ("minutes", $"{minutes}"));
-        _tally = new PlanTally(Bank, [.. AddPrerequisites(ListDefaultTopics())], Answers, minutes);
+        _tally = new PlanTally(Bank, [.. ListDefaultTopics()], Answers, minutes);
         _examMistakes = mistakes;
         await TakeTest("Quiz", await Browser.StartQuiz(mode: "exam"));
 
