@@ -9,7 +9,7 @@ namespace Interview.Web.Study.Explain;
 /// <summary>Turns the decisions of takes into answers, so that a topic's standing has one stream to follow.</summary>
 internal sealed class DecisionAnswers(QuestionBank bank)
 {
-    private readonly ConcurrentDictionary<string, double?> _guessChances = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<(string Topic, string Situation), double?> _guessChances = new();
 
     /// <summary>Whether a situation is one of the bank's questions, whose ID it then has.</summary>
     public static bool IsQuestion(string situation) => situation.Contains('/', StringComparison.Ordinal);
@@ -30,7 +30,7 @@ internal sealed class DecisionAnswers(QuestionBank bank)
                 IsDecision = true,
 
                 // Only a correct answer is weighted, and finding the chance runs every possible decision.
-                GuessChance = take.Held == true ? _guessChances.GetOrAdd(id, ComputeGuessChance, take) : null,
+                GuessChance = take.Held == true ? GetGuessChance(take.Topic, take.Situation) : null,
             };
             yield return answer;
             if (take.ShowedHarder)
@@ -42,9 +42,10 @@ internal sealed class DecisionAnswers(QuestionBank bank)
         }
     }
 
-    /// <summary>Returns null if the bank has lost the situation.</summary>
-    private double? ComputeGuessChance(string id, PastTake take) =>
-        bank.FindSituations(take.Topic)?.Scripts.FirstOrDefault(script => script.Id == take.Situation) is { } found
+    /// <summary>Gets the share of a situation's decisions that work, or null if the bank has lost it.</summary>
+    public double? GetGuessChance(string topic, string situation) => _guessChances.GetOrAdd(
+        (topic, situation),
+        key => bank.FindSituations(key.Topic)?.Scripts.FirstOrDefault(script => script.Id == key.Situation) is { } found
             ? DecisionJudge.ComputeGuessChance(found.First)
-            : null;
+            : null);
 }

@@ -5,7 +5,9 @@ using Interview.Questions;
 using Interview.Simulation.Scenarios;
 using Interview.Web.Library.Search;
 using Interview.Web.Simulations.Widgets;
+using Interview.Web.Study.Explain;
 using Interview.Web.Study.Quizzes;
+using Interview.Web.Study.Today;
 
 namespace Interview.Web.Site.Hosting.Warmup;
 
@@ -41,6 +43,7 @@ internal sealed class WarmupSteps(IServiceProvider services, WarmupClient client
         CheckContent,
         .. QuizQuestions.Skip(1).Select(question => (Action)(() => RunAnswers([question]))),
         TrainInterviewer,
+        .. ListSituationSteps(),
         ReleaseMemory,
     ];
 
@@ -62,6 +65,18 @@ internal sealed class WarmupSteps(IServiceProvider services, WarmupClient client
             }
         }
     }
+
+    /// <summary>Weighting a decision runs all of its alternatives. These are the default plan's first ones.</summary>
+    private IEnumerable<Action> ListSituationSteps() =>
+        from topic in Bank.Ranking
+        where topic.Rounds.Contains(PlanLog.DefaultRound)
+        select (Action)(() =>
+        {
+            foreach (var script in Bank.FindSituations(topic.Topic)?.Scripts.Take(2) ?? [])
+            {
+                services.GetRequiredService<DecisionAnswers>().GetGuessChance(topic.Topic, script.Id);
+            }
+        });
 
     /// <summary>Training one interviewer loads the word vectors, intents, and code that all of them use.</summary>
     private void TrainInterviewer()
