@@ -12,6 +12,9 @@ public sealed record LearnerState(
 
     public bool HasTakes { get; init; }
 
+    /// <summary>Whether they were the candidate of a mock, whose drills count toward standings.</summary>
+    public bool HasMocks { get; init; }
+
     public bool HasOwnQuestions { get; init; }
 
     /// <summary>Whether any session wasn't submitted. Its time may be up.</summary>

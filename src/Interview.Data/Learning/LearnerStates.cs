@@ -30,6 +30,7 @@ public sealed class LearnerStates(IQueryRunner queries, TimeProvider time)
                     .Max(attempt => (DateTimeOffset?)attempt.At),
                 HasSavedItems = db.SavedItems.Any(item => item.UserId == user),
                 HasTakes = db.Takes.Any(take => take.UserId == user),
+                HasMocks = db.MockSessions.Any(mock => mock.CandidateId == user),
                 HasOwnQuestions = db.OwnQuestions.Any(own => own.OwnerKind == OwnerKind.Learner && own.OwnerId == user),
                 HasUnfinishedSession = db.Sessions.Any(session => session.UserId == user && session.FinishedAt == null),
                 HasMatches = db.MatchSeats.Any(seat => seat.UserId == user),
@@ -57,6 +58,7 @@ public sealed class LearnerStates(IQueryRunner queries, TimeProvider time)
             AnswerRevision = row.LastAnswerAt is null ? null : row.AnswerRevision,
             HasSavedItems = row.HasSavedItems,
             HasTakes = row.HasTakes,
+            HasMocks = row.HasMocks,
             HasOwnQuestions = row.HasOwnQuestions,
             HasUnfinishedSession = row.HasUnfinishedSession,
             HasMatches = row.HasMatches,
@@ -81,6 +83,8 @@ public sealed class LearnerStates(IQueryRunner queries, TimeProvider time)
         public required bool HasSavedItems { get; init; }
 
         public required bool HasTakes { get; init; }
+
+        public required bool HasMocks { get; init; }
 
         public required bool HasOwnQuestions { get; init; }
 

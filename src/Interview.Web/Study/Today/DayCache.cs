@@ -63,10 +63,10 @@ internal sealed class DayCache(DayReader days, DayText words, DayItemUrls urls, 
         SetAside = [.. day.SetAside],
     };
 
-    /// <summary>Returns null for a learner who has no answer, take, or plan.</summary>
+    /// <summary>Returns null for a learner who has no answer, take, mock, or plan.</summary>
     private object? CreateKey(LearnerState state)
     {
-        if (!state.HasAnswers && !state.HasTakes && state.Plan is null)
+        if (!state.HasAnswers && !state.HasTakes && !state.HasMocks && state.Plan is null)
         {
             return null;
         }
