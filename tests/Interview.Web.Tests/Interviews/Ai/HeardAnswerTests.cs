@@ -65,8 +65,7 @@ public sealed class HeardAnswerTests : IAsyncDisposable
         Assert.Equal("model: <q>Hm.</q> On the follow-up: <q>Hm.</q>", report.Read(".remark"));
         Assert.EndsWith("A flag has <i>no</i> dates.", report.Read(".first-fixes li"), StringComparison.Ordinal);
         Assert.Null(report.QuerySelector("#assistant"));
-        var today = await _browser.Page("/");
-        Assert.Contains("model said, “A flag has <i>no</i> dates”", today.Read("main"), StringComparison.Ordinal);
+        Assert.NotNull((await _browser.Page("/")).QuerySelector(".day [title*='said, “A flag has <i>no</i> dates”']"));
     }
 
     [Fact]
@@ -85,7 +84,7 @@ public sealed class HeardAnswerTests : IAsyncDisposable
 
         var report = await _browser.Page($"{room}/report");
         Assert.Equal(("model: <q>Hm.</q>", "0"), (report.Read(".remark"), report.Read(".own .score b")));
-        Assert.Contains("model said", (await _browser.Page("/")).Read("main"), StringComparison.Ordinal);
+        Assert.NotNull((await _browser.Page("/")).QuerySelector(".day [title*='model said']"));
     }
 
     [Fact]

@@ -69,10 +69,10 @@ public sealed class SoloReportTests(App app)
         Assert.Equal(
             ("You haven't defended this design yet.", "0 of 21"), (report.Read("h1"), report.Read(".own .score")));
         Assert.DoesNotContain("0 of 21", progress.Read("main"), StringComparison.Ordinal);
-        Assert.Contains("Two-phase commit", progress.Read("#subjects"), StringComparison.Ordinal);
-        Assert.Equal("Answer 1 question again", (await _browser.Page("/")).Read(".day h1"));
-        var topics = (await _browser.Page("/questions?status=due")).QuerySelectorAll(".question-row");
-        Assert.Contains(topics, row => row.TextContent.Contains("Two-phase commit", StringComparison.Ordinal));
+        var missed = progress.QuerySelector("#topics [data-standing=Shaky] a:contains('Two-phase commit')")!;
+        Assert.Equal("Shaky", (await _browser.Page(missed.GetAttribute("href")!)).Read(".topic-header .standing"));
+        Assert.Equal("Answer 1 question again, out loud", (await _browser.Page("/")).Read(".day h1"));
+        Assert.NotEmpty((await _browser.Page("/questions?status=due")).QuerySelectorAll(".question-row"));
     }
 
     [Fact]

@@ -48,8 +48,8 @@ public sealed class TopicTests(AppWithClock app) : PlanTest(app)
         await Browser.CompleteTake($"/explain/{Quorum}", Bank.FindSituations(Quorum)!, holds: true);
 
         var progress = await Browser.Page("/progress");
-        Assert.Equal(
-            $"Your {ListDefaultTopics().Count()} topics · 4 days to your interview", progress.Read("#headline"));
+        var count = ListDefaultTopics().Count();
+        Assert.Equal($"Your {count} topics · 4 days to your interview", progress.Read("#headline"));
         Assert.Equal("0 solid, 1 started", progress.Read(".standings"));
     }
 

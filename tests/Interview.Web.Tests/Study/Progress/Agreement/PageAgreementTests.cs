@@ -21,7 +21,7 @@ public sealed class PageAgreementTests(MailingApp app, ITestOutputHelper output)
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Theory, InlineData(null), InlineData(12), InlineData(30)]
-    public async Task All_pages_agree_on_standings_and_on_what_is_correct_missed_back_read_and_done(int? daysToInterview)
+    public async Task All_pages_agree_on_standings_mistakes_returns_and_what_is_done(int? daysToInterview)
     {
         var random = new Random((Seed * 100) + (daysToInterview ?? 0));
         var (member, email) = await app.Register();
