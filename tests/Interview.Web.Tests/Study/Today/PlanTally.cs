@@ -20,6 +20,9 @@ internal sealed partial class PlanTally(QuestionBank bank, List<string> planTopi
     private double _spentInSitting;
     private string? _announced;
 
+    /// <summary>The last two days start no topics outside the plan, so with most of it solid, they end early.</summary>
+    private bool _mayRunOut;
+
     private bool HasSittingLeft => _topicMinutes - _spent >= 3;
 
     private double MinutesLeft => _laterMinutes + (HasSittingLeft ? _topicMinutes - _spent : 0);
@@ -39,8 +42,13 @@ internal sealed partial class PlanTally(QuestionBank bank, List<string> planTopi
         _morning = answers.Answers.Where(answer => answer.Day < day).DistinctBy(answer => answer.Topic)
             .ToDictionary(answer => answer.Topic, answer => answers.GetStanding(answer.Topic), StringComparer.Ordinal);
         _dayMinutes = ReadNumber(today, ".day header span + span");
-        Assert.True(_dayMinutes == minutes || (_number == 10 && _dayMinutes == 45), $"{_dayMinutes} minutes");
-        Assert.Equal(_tomorrowMinutes ?? _dayMinutes, _dayMinutes);
+        _mayRunOut = _number >= 9 && 2 * Count("Solid") > planTopics.Count;
+        Assert.InRange(_dayMinutes, 1, minutes);
+        if (!_mayRunOut)
+        {
+            Assert.True(_dayMinutes == minutes || (_number == 10 && _dayMinutes == 45), $"{_dayMinutes} minutes");
+            Assert.Equal(_tomorrowMinutes ?? _dayMinutes, _dayMinutes);
+        }
 
         var others = today.QuerySelectorAll(".day ul li").ToList();
         var topics = others.FindIndex(item => item.Read("button") == "Your topics");
@@ -63,7 +71,7 @@ internal sealed partial class PlanTally(QuestionBank bank, List<string> planTopi
         Assert.Equal(11 - _number, ReadNumber(today, ".when b"));
         Assert.Equal($"Your {planTopics.Count} topics", today.Read("#topics-heading"));
         Assert.Equal(ListCounts(), today.QuerySelectorAll(".counts .standing").Select(count => count.TextContent));
-        if (_spent > 0)
+        if (_spent > 0 && !_mayRunOut)
         {
             Assert.Equal(MinutesLeft, ReadNumber(today, ".day header span + span"), tolerance: 0.5);
         }
@@ -114,9 +122,13 @@ internal sealed partial class PlanTally(QuestionBank bank, List<string> planTopi
     /// <summary>Checks the summary of ten minutes. Returns whether the day has more to do.</summary>
     public bool EndSitting(IParentNode summary)
     {
-        Assert.True(_spentInSitting >= 8 || _topicMinutes - _spent < 3, $"It ended after {_spentInSitting} minutes.");
-        Assert.Equal(MinutesLeft, ReadNumber(summary, ".sitting-end > .aside"), tolerance: 0.5);
-        Assert.Equal(HasSittingLeft, summary.Read(".question-actions .primary") == "Another 10 minutes");
+        if (!_mayRunOut)
+        {
+            Assert.True(_spentInSitting >= 8 || !HasSittingLeft, $"It ended after {_spentInSitting} minutes.");
+            Assert.Equal(MinutesLeft, ReadNumber(summary, ".sitting-end > .aside"), tolerance: 0.5);
+            Assert.Equal(HasSittingLeft, summary.Read(".question-actions .primary") == "Another 10 minutes");
+        }
+
         var rows = summary.QuerySelectorAll(".sitting-end li");
         Assert.Equal(_sitting.Select(Describe), rows.Select(row => $"{row.Read("b")}: {row.Read("span")}"));
         foreach (var (visit, row) in _sitting.Zip(rows))
@@ -132,7 +144,7 @@ internal sealed partial class PlanTally(QuestionBank bank, List<string> planTopi
 
         _sitting.Clear();
         _spentInSitting = 0;
-        return MinutesLeft > 0;
+        return summary.QuerySelector("button.primary") is not null;
 
         string Describe((string Topic, string Before) visit)
         {
