@@ -92,7 +92,7 @@ public sealed class Takes(ITransactionRunner transactions, IDbContextFactory<Int
             WasRun = take.Script.First.Scenario is not null,
             Held = take.Decision?.Holds,
             Said = null,
-            Points = take.Script.Points.Length,
+            Points = 0,
         });
         await db.SaveChangesAsync();
         return id;

@@ -31,6 +31,9 @@ public readonly record struct DayAnswer(DateOnly Day, string Question, bool IsRi
     /// <summary>Whether it's a decision in a situation of Explain.</summary>
     public bool IsDecision { get; init; }
 
+    /// <summary>Whether a decision keeps its question out of that day's score for questions.</summary>
+    public bool IsDaysFirstTry { get; init; }
+
     public bool IsInExam { get; init; }
 
     /// <summary>Whether it was given in one of the bank's quizzes, in either mode.</summary>

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Interview.Practice.Coaching;
 using Interview.Practice.Learning;
 
 namespace Interview.Practice.Scoring;
@@ -10,6 +11,7 @@ public sealed class ScoreList
     private Dictionary<(ScoreKind Kind, string Id), ScoreRow> _rows = [];
     private Dictionary<string, DateOnly> _lastAnsweredOn = [with(StringComparer.Ordinal)];
     private Dictionary<string, DateTimeOffset> _shownAt = [with(StringComparer.Ordinal)];
+    private HashSet<(string Question, DateOnly Day)> _decided = [];
     private Dictionary<Confidence, Score> _byConfidence = [];
 
     private ScoreList()
@@ -89,13 +91,17 @@ public sealed class ScoreList
         return next;
     }
 
-    /// <summary>Returns a list in which questions stop being new when their answers were shown.</summary>
-    public ScoreList AddShown(IEnumerable<(string Question, DateTimeOffset At)> questions)
+    /// <summary>Returns a list in which the questions that Explain has asked are no longer new.</summary>
+    public ScoreList AddDecisions(IEnumerable<DayAnswer> decisions)
     {
         var next = Copy();
-        foreach (var (question, at) in questions)
+        foreach (var decision in decisions)
         {
-            next.MarkShown(question, at);
+            next.MarkShown(decision.Question, decision.At);
+            if (decision.IsDaysFirstTry)
+            {
+                next._decided.Add((decision.Question, decision.Day));
+            }
         }
 
         return next;
@@ -127,6 +133,7 @@ public sealed class ScoreList
         _rows = [with(_rows)],
         _lastAnsweredOn = new(_lastAnsweredOn, StringComparer.Ordinal),
         _shownAt = new(_shownAt, StringComparer.Ordinal),
+        _decided = [.. _decided],
         _byConfidence = [with(_byConfidence)],
         Trend = Trend,
     };
@@ -189,7 +196,7 @@ public sealed class ScoreList
         {
             Set(Count(GetKey(sitting), answer, isSeen).WithSitting(sitting));
         }
-        else if (isFirstThatDay)
+        else if (isFirstThatDay && !_decided.Contains((answer.Question, answer.Day)))
         {
             Set(Count(GetPracticeKey(answer), answer, isSeen));
             practice.Add((answer, isSeen));

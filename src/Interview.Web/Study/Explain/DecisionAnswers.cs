@@ -29,6 +29,9 @@ internal sealed class DecisionAnswers(QuestionBank bank)
                 Topic = take.Topic,
                 IsDecision = true,
 
+                // A take with points to check off is from data format 9, and its day's scores mustn't change.
+                IsDaysFirstTry = take is { Counts: true, Points: 0 },
+
                 // Only a correct answer is weighted, and finding the chance runs every possible decision.
                 GuessChance = take.Held == true ? GetGuessChance(take.Topic, take.Situation) : null,
             };

@@ -63,9 +63,8 @@ internal sealed class CoachProjection(QuestionBank bank, SpokenQuestions spoken,
         }
 
         // A question of the bank that Explain has asked is no longer new in a quiz.
-        ScoreList AddScores(ScoreList before, AnswerBatch batch) => before
-            .AddShown(others.Where(other => other.IsDecision).Select(other => (other.Question, other.At)))
-            .Add(batch, bank, empty.GetDay);
+        ScoreList AddScores(ScoreList before, AnswerBatch batch) =>
+            before.AddDecisions(others.Where(other => other.IsDecision)).Add(batch, bank, empty.GetDay);
 
         List<DayAnswer> ListReviews(IEnumerable<PastAnswer> answers, DateTimeOffset after, DateTimeOffset until) =>
             Merge(answers.Select(Convert), others.Where(other => other.At > after && other.At <= until));

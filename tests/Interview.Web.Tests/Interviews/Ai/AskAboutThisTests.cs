@@ -1,4 +1,5 @@
 using AngleSharp.Html.Dom;
+using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Interviews.Ai;
