@@ -35,7 +35,9 @@ internal sealed record TakeRow
 
     public required bool? Held { get; init; }
 
+    /// <summary>How many points the learner checked off. Only takes of data format 9 asked for that.</summary>
     public required int? Said { get; init; }
 
+    /// <summary>How many points there were to check off, or 0 if there were none.</summary>
     public required int Points { get; init; }
 }

@@ -5,8 +5,11 @@ namespace Interview.Practice.Coaching;
 /// <summary>Orders the topics that haven't been visited today.</summary>
 public sealed class TopicQueue(DateOnly day, StudyProgress progress, Countdown countdown, DayVisits visits)
 {
-    /// <summary>The share of the day that returning topics get while first visits wait.</summary>
-    private const double ReturningShare = 2.0 / 3;
+    /// <summary>The usual share of the day that returning topics get while first visits wait.</summary>
+    private const double UsualReturningShare = 2.0 / 3;
+
+    /// <summary>About how long a first visit takes, with its lesson.</summary>
+    private const double FirstVisitMinutes = 7;
 
     /// <summary>The final days start no topics outside the plan.</summary>
     private const int FinalDays = 2;
@@ -32,6 +35,17 @@ public sealed class TopicQueue(DateOnly day, StudyProgress progress, Countdown c
         select subject;
 
     private bool AreInterviewsOver => countdown.Interview is null && !progress.Goal.Interviews.IsEmpty;
+
+    /// <summary>Returning topics get less if a preset's first visits need the time before the final days.</summary>
+    private double ReturningShare
+    {
+        get
+        {
+            var needed = progress.Unvisited.Count(topic => topic.IsInPreset) * FirstVisitMinutes;
+            var available = Math.Max(1.0, countdown.GetDaysLeft(day) - FinalDays) * progress.Goal.Minutes;
+            return Math.Min(UsualReturningShare, 1 - (needed / available));
+        }
+    }
 
     /// <summary>The misses, then the plan's new topics, and then the rest, each in teaching order.</summary>
     private List<(string Subject, VisitReason Reason)> FirstVisits => field ??=

@@ -1,7 +1,6 @@
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Browser;
 using Interview.EndToEnd.Tests.Pages;
-using Microsoft.Playwright;
 
 namespace Interview.EndToEnd.Tests.Quizzes;
 

@@ -1,6 +1,5 @@
 using Interview.Data.Questions;
 using Interview.Questions;
-using Interview.Questions.Kinds.Code;
 using Interview.Web.Library.Bookmarks;
 using Interview.Web.Shared.Visitors;
 

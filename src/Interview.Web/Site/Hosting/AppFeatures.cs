@@ -31,7 +31,6 @@ using Interview.Web.Simulations.Embedding;
 using Interview.Web.Simulations.Sandbox;
 using Interview.Web.Simulations.Widgets;
 using Interview.Web.Site.Curating;
-using Interview.Web.Site.Layout;
 using Interview.Web.Site.Operating;
 using Interview.Web.Site.Operating.Users;
 using Interview.Web.Site.PersonalData;
@@ -45,7 +44,6 @@ using Interview.Web.Study.Reminders;
 using Interview.Web.Study.Today;
 using Interview.Web.Study.Topics;
 using Microsoft.AspNetCore.Antiforgery;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Interview.Web.Site.Hosting;
 

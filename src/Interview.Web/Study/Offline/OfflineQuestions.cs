@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Interview.Data.Bookmarks;
 using Interview.Data.Questions;
 using Interview.Data.Sessions;
 using Interview.Data.Visitors;

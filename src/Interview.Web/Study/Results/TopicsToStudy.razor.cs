@@ -1,4 +1,3 @@
-using Interview.Data;
 using Interview.Web.Shared.Forms;
 using Interview.Data.Sessions;
 using Interview.Practice.Coaching;

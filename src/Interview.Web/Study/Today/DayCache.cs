@@ -1,6 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
 using Interview.Data.Learning;
-using Interview.Practice.Coaching;
 using Interview.Practice.Estimates;
 using Interview.Practice.Explain;
 using Interview.Questions;

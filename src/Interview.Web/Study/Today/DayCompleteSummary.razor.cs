@@ -1,9 +1,7 @@
-using Interview.Data;
 using Interview.Practice.Coaching;
 using Interview.Web.Shared.Forms;
 using Interview.Practice.Scoring;
 using Interview.Questions;
-using Interview.Web.Library.Questions;
 using Interview.Web.Study.Scores;
 using Microsoft.AspNetCore.Components;
 

@@ -58,8 +58,7 @@ internal sealed class DayReader(
         var own = await ownQuestions.ListForUser(user, cancel);
         var timeZone = VisitorLocale.TimeZone ?? TimeZones.Find(settings.TimeZone ?? plan?.TimeZone);
         var emptySummary = new AnswerSummary(settings, days, timeZone ?? TimeZoneInfo.Utc);
-        var planLog = new PlanLog(plan);
-        var today = emptySummary.GetDay(time.GetUtcNow());
+        var (planLog, today) = (new PlanLog(plan), emptySummary.GetDay(time.GetUtcNow()));
         var sessions = await ListEndedMocks(user, cancel);
         var finished = await LoadFinishedMocks(user, sessions, emptySummary.GetDay, planLog.FindStart(today), cancel);
         var ownSyllabus = syllabus.WithOwnQuestions(own, bank.FindPreset(plan?.Plan), planLog.Round);

@@ -1,8 +1,6 @@
-using Interview.Playback.Formatting;
 using Interview.Practice.Coaching;
 using Interview.Practice.Estimates;
 using Interview.Web.Library.Bookmarks;
-using Interview.Web.Library.Questions;
 using Interview.Web.Shared.Controls;
 using Interview.Web.Study.Today;
 

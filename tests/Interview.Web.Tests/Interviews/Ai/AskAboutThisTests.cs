@@ -38,8 +38,8 @@ public sealed class AskAboutThisTests(ModelAccessTests.ModelApp app) : IClassFix
     [Fact]
     public async Task After_an_exercise_the_model_gets_the_task_and_the_code_but_no_solution()
     {
-        var exercise = TestContent.Bank.FindExercise("counter")!;
-        using var judged = await _browser.Submit("/code/counter", "form.code-sheet", ("code", "mine = 1"));
+        var exercise = TestContent.Bank.FindExercise("blocking-queue")!;
+        using var judged = await _browser.Submit("/code/blocking-queue", "form.code-sheet", ("code", "mine = 1"));
 
         await Ask(await judged.Page());
 

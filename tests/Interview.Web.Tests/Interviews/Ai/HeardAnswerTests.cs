@@ -1,7 +1,6 @@
 using System.Text.Json;
 using AngleSharp.Html.Dom;
 using Interview.Architecture.Tests;
-using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Interviews.Solo;
 using Interview.Web.Tests.Study.Explain;
@@ -65,7 +64,8 @@ public sealed class HeardAnswerTests : IAsyncDisposable
         Assert.Equal("model: <q>Hm.</q> On the follow-up: <q>Hm.</q>", report.Read(".remark"));
         Assert.EndsWith("A flag has <i>no</i> dates.", report.Read(".first-fixes li"), StringComparison.Ordinal);
         Assert.Null(report.QuerySelector("#assistant"));
-        Assert.NotNull((await _browser.Page("/")).QuerySelector(".day [title*='said, “A flag has <i>no</i> dates”']"));
+        var today = await _browser.Page("/");
+        Assert.Contains("said, “A flag has <i>no</i> dates”", today.Read(".day"), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -84,7 +84,7 @@ public sealed class HeardAnswerTests : IAsyncDisposable
 
         var report = await _browser.Page($"{room}/report");
         Assert.Equal(("model: <q>Hm.</q>", "0"), (report.Read(".remark"), report.Read(".own .score b")));
-        Assert.NotNull((await _browser.Page("/")).QuerySelector(".day [title*='model said']"));
+        Assert.Contains("model said", (await _browser.Page("/")).Read(".day"), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -200,6 +200,7 @@ public sealed class ExplainTests(AppWithClock app) : PlanTest(app)
         Assert.Equal("Shaky", await ReadStanding(Raft));
         var progress = await Browser.Page("/progress");
         Assert.Equal("0 of 2 correct", progress.Read("#subjects .figure"));
+        Assert.Equal(isQuestionFirst, progress.QuerySelector("[data-kind=Questions]") is not null);
         Assert.EndsWith(
             isQuestionFirst ? "None yet" : "0 of 2",
             progress.Read(".totals > :contains('Decisions')"),

@@ -109,8 +109,9 @@ public sealed class CoachProjectionTests(AppWithClock app) : IClassFixture<AppWi
     {
         var stored = await Get<AnswerLog>().ListForUser(user, Cancel);
         Assert.NotEmpty(stored);
-        return stored
-            .Select(answer => new DayAnswer(empty.GetDay(answer.At), answer.Question, answer.WasKnown)
+        return
+        [
+            .. stored.Select(answer => new DayAnswer(empty.GetDay(answer.At), answer.Question, answer.WasKnown)
             {
                 At = answer.At,
                 GuessChance = ComputeGuessChance(Get<QuestionBank>().Find(answer.Question)!),
@@ -118,8 +119,8 @@ public sealed class CoachProjectionTests(AppWithClock app) : IClassFixture<AppWi
                     && Get<QuestionBank>().Find(answer.Question) is SingleChoiceQuestion choice
                     ? choice.Options[int.Parse(response, CultureInfo.InvariantCulture)].Misconception
                     : null,
-            })
-            .ToList();
+            }),
+        ];
     }
 
     private async Task AssertMatchesReplay(Guid user, Goal goal, Question[] existing)

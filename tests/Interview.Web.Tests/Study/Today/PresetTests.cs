@@ -15,18 +15,13 @@ public sealed class PresetTests(AppWithClock app) : PlanTest(app)
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Theory, InlineData("one-week", 7), InlineData("four-weeks", 16)]
-    public async Task A_preset_names_the_topics_that_will_not_fit_and_teaches_all_in_twice_the_days(
-        string slug, int days)
+    public async Task A_preset_teaches_every_topic_that_it_lists(string slug, int days)
     {
-        var preset = Bank.FindPreset(slug)!;
-        var listed = preset.Days.SelectMany(day => day.Read, (_, topic) => $"/guides/{topic}").ToList();
-        await Start(days, ("preset", slug), ("minutes", $"{preset.GetMinutes()}"));
-        var omitted = (await Browser.Page(Plan)).QuerySelectorAll("#omitted a").Select(a => a.GetAttribute("href"));
-        Assert.Empty(listed.Except(await ListPlannedGuides()).Except(omitted));
+        await Start(days, ("preset", slug), ("minutes", $"{Bank.FindPreset(slug)!.GetMinutes()}"));
 
-        await Start(2 * days, ("preset", slug), ("minutes", $"{preset.GetMinutes()}"));
+        var listed = Bank.FindPreset(slug)!.Days.SelectMany(day => day.Read, (_, topic) => $"/guides/{topic}");
 
-        Assert.Empty(listed.Except(await ListPlannedGuides()));
+        Assert.Equal("", string.Join(' ', listed.Except(await ListPlannedGuides())));
     }
 
     [Fact]

@@ -123,6 +123,7 @@ internal sealed class HiddenLearner(HiddenLearner.Kind kind, int minutes, bool i
         }
     }
 
+    /// <summary>Practices a topic, and counts the time and the clicks.</summary>
     /// <param name="clicks">Zero in the quiz and the exam, which teach but aren't measured.</param>
     private void Spend(string topic, double length, int clicks, double worth = 1)
     {
@@ -136,6 +137,7 @@ internal sealed class HiddenLearner(HiddenLearner.Kind kind, int minutes, bool i
         _topics[topic].Practice(length, worth);
     }
 
+    /// <summary>What a kind of learner knows and remembers.</summary>
     /// <param name="Mean">The average knowledge at the start.</param>
     /// <param name="Spread">How far a topic can be from that.</param>
     /// <param name="Gaps">How many of the round's topics start at 10% instead.</param>

@@ -30,6 +30,7 @@ internal sealed class HiddenTopic(double start, bool learns)
         return isDecision ? Math.Pow(chance, 1.3) : chance;
     }
 
+    /// <summary>Learns from some minutes of practice.</summary>
     /// <param name="worth">How much these minutes teach, compared with a new question's.</param>
     public void Practice(double minutes, double worth)
     {

@@ -1,4 +1,3 @@
-using Interview.Practice.Coaching;
 using Interview.Practice.Estimates;
 using Interview.Practice.Learning;
 using Interview.Practice.Scoring;

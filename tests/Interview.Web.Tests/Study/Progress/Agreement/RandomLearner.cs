@@ -57,7 +57,7 @@ internal sealed class RandomLearner(App app, HttpClient browser, Guid user, Rand
     }
 
     /// <summary>Decides on one of a few topics, so that they become solid, and their situations repeat.</summary>
-    private Task Decide() => DecideOn(Pick(["replication/quorum", "consensus/zab"]));
+    private Task<string> Decide() => DecideOn(Pick(["replication/quorum", "consensus/zab"]));
 
     private async Task<string> DecideOn(string topic)
     {
