@@ -595,6 +595,7 @@ document.addEventListener("click", ({ target }) => {
   const button = target.closest?.("[data-asks]");
   if (button) {
     const receipt = button.closest("[data-receipt]")?.dataset.receipt ?? "";
-    import("../library/speaking/ask.js").then(({ openAskDialog }) => openAskDialog(button.dataset.material, receipt));
+    const { material, asks } = button.dataset;
+    import("../library/speaking/ask.js").then(({ openAskDialog }) => openAskDialog(material, receipt, asks));
   }
 });

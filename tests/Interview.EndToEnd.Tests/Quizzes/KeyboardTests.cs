@@ -31,7 +31,7 @@ public sealed class KeyboardTests(Chromium chromium, AppProcess app) : BrowserTe
         }
 
         await Expect(Page.Locator(".score")).ToHaveTextAsync($"{right.ToString(CultureInfo.InvariantCulture)} of 30");
-        await Page.TabTo($"Review my {30 - right} mistakes", AriaRole.Link);
+        await Page.TabTo("Review my mistakes", AriaRole.Link);
         await Page.Keyboard.PressAsync("Enter");
         await Expect(quiz.Heading).ToBeFocusedAsync();
         await MoveOn(quiz);

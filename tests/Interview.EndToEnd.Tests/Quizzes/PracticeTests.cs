@@ -86,7 +86,7 @@ public sealed partial class PracticeTests(Chromium chromium, AppProcess app) : B
 
     private async Task Review(QuizPage quiz, List<string> wrong)
     {
-        await Page.GetByRole(AriaRole.Link, new() { Name = $"Review my {Text(wrong.Count)} mistakes" }).ClickAsync();
+        await Page.GetByRole(AriaRole.Link, new() { Name = "Review my mistakes" }).ClickAsync();
         foreach (var (index, prompt) in wrong.Index())
         {
             await Expect(quiz.Bar).ToContainTextAsync($"Mistake {Text(index + 1)} of");

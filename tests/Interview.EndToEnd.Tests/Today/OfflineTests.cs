@@ -235,7 +235,7 @@ public sealed class OfflineTests(Chromium chromium, AppProcess app)
     [Fact]
     public async Task A_wrong_fix_for_a_race_runs_and_gets_another_try_even_after_a_reload()
     {
-        const string Id = "concurrency/two-drivers-one-ride";
+        const string Id = "messaging/two-pollers-one-timer";
         var quiz = new QuizPage(Page);
         await MakePlan(round: "Concurrency");
         await Page.WaitUntilSaved("/practice/offline", Id);

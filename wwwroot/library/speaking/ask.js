@@ -2,8 +2,6 @@
 // "Ask about this": a dialog that gives a finished question to the learner's model, or copies it for their assistant.
 import { askModel, listListeners } from "./listeners.js";
 
-const defaultQuestion = "Why is that the correct answer?";
-
 /** The dialog is built here, so that no page has to carry it. Everything that varies goes in as text. */
 const markup = `
   <h2 id="ask-heading">Ask about this</h2>
@@ -41,7 +39,8 @@ class AskDialog {
     return /** @type {HTMLInputElement} */ (this.#dialog.querySelector(selector));
   }
 
-  open() {
+  /** @param {string} question The suggested question. */
+  open(question) {
     const dialog = this.#dialog;
     dialog.innerHTML = markup;
     dialog.className = "ask-dialog";
@@ -59,8 +58,8 @@ class AskDialog {
     }
 
     this.#find("[data-goes]").textContent =
-      `${this.#model ?? "Your assistant"} also gets the question, your answer, any run, and the correct answer.`;
-    this.#find("input").value = defaultQuestion;
+      `${this.#model ?? "Your assistant"} also gets the question, your answer, and the result.`;
+    this.#find("input").value = question;
     document.body.append(dialog);
     dialog.showModal();
     this.#find("input").select();
@@ -114,10 +113,11 @@ class AskDialog {
 /**
  * @param {string} material
  * @param {string} receipt
+ * @param {string} question
  */
-export async function openAskDialog(material, receipt) {
+export async function openAskDialog(material, receipt, question) {
   const model = await listListeners().then((listeners) => listeners.model, () => null);
   if (!document.querySelector(".ask-dialog")) {
-    new AskDialog(material, receipt, model).open();
+    new AskDialog(material, receipt, model).open(question);
   }
 }

@@ -38,7 +38,8 @@ internal sealed class QuestionPicker(
     private static readonly Guid NoSession = Guid.Empty;
 
     /// <summary>The bank's practice questions, in teaching order by topic and then easiest first.</summary>
-    public ImmutableArray<Question> Questions { get; } =
+    /// <remarks>Listing them parses the whole bank, which the home page mustn't wait for.</remarks>
+    public ImmutableArray<Question> Questions => !field.IsDefault ? field : field =
     [
         .. bank.Questions
             .Where(question => question is not CodeQuestion)

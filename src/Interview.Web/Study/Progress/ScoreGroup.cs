@@ -10,8 +10,8 @@ internal sealed record ScoreGroup(string Slug, string Label, string? Verb, Immut
 {
     public static ImmutableArray<ScoreGroup> All { get; } =
     [
-        new("tests", "Quizzes, exams, mocks", "taken", [ScoreKind.Quiz, ScoreKind.Exam, ScoreKind.Mock]),
-        new("questions", "Questions", Verb: null, [ScoreKind.Questions]),
+        new("tests", "Quizzes, exams, mocks", "finished", [ScoreKind.Quiz, ScoreKind.Exam, ScoreKind.Mock]),
+        new("questions", "Other questions", Verb: null, [ScoreKind.Questions]),
         new("explain", "Decisions that worked", Verb: null, [ScoreKind.Explain]),
         new("challenges", "Scenarios", "solved", [ScoreKind.Challenge]),
         new("code", "Exercises", "solved", [ScoreKind.Code]),

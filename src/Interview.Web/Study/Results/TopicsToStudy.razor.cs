@@ -1,6 +1,6 @@
-using Interview.Web.Shared.Forms;
 using Interview.Data.Sessions;
 using Interview.Practice.Coaching;
+using Interview.Web.Shared.Forms;
 using Interview.Web.Study.Today;
 using Microsoft.AspNetCore.Components;
 

@@ -1,7 +1,7 @@
 using Interview.Practice.Coaching;
-using Interview.Web.Shared.Forms;
 using Interview.Practice.Scoring;
 using Interview.Questions;
+using Interview.Web.Shared.Forms;
 using Interview.Web.Study.Scores;
 using Microsoft.AspNetCore.Components;
 

@@ -1,4 +1,3 @@
-using Interview.Web.Shared.Controls;
 using Interview.Data.Questions;
 using Interview.Playback.Formatting;
 using Interview.Practice.Coaching;
@@ -6,6 +5,7 @@ using Interview.Practice.Estimates;
 using Interview.Questions;
 using Interview.Questions.Mocks;
 using Interview.Web.Library.Speaking;
+using Interview.Web.Shared.Controls;
 
 namespace Interview.Web.Study.Today;
 

@@ -1,6 +1,6 @@
-using Interview.Web.Shared.Controls;
 using Interview.Practice.Coaching;
 using Interview.Web.Library.Bookmarks;
+using Interview.Web.Shared.Controls;
 using Interview.Web.Shared.Visitors;
 
 namespace Interview.Web.Study.Today;

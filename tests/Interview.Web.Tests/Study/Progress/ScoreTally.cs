@@ -71,7 +71,7 @@ internal sealed class ScoreTally
             return;
         }
 
-        var tests = Count("taken", Unfinished, "Quiz", "Exam", "Mock");
+        var tests = Count("finished", Unfinished, "Quiz", "Exam", "Mock");
         string[] expected = [tests, Sum("Questions"), "None yet", "None yet", "None yet"];
         Assert.Equal(expected, progress.QuerySelectorAll(".totals > *").Select(total => total.Read("span")));
 

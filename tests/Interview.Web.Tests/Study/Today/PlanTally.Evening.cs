@@ -96,7 +96,7 @@ internal sealed partial class PlanTally
         var solved = rows.Count(row => row.Kind == "Code");
         Assert.Equal(
             [
-                $"{rows.Count(row => row.Kind is "Quiz" or "Exam" or "Mock")} taken",
+                $"{rows.Count(row => row.Kind is "Quiz" or "Exam" or "Mock")} finished",
                 Sum(answers.Answers.FindAll(answer => answer.Kind == "Questions")),
                 Sum(answers.Answers.FindAll(answer => answer.Kind == "Explain")),
                 "None yet",

@@ -140,7 +140,7 @@ public abstract class PlanTest
 
         var next = day.QuerySelector("form:has(.primary) [value=open-Topics]") is null ? day.Read("h1") : "Your topics";
         var others = day.QuerySelectorAll("ul li")
-            .Select(item => $"{(item.HasAttribute("data-done") ? "done" : "later")}: {Text(item.Children[0])}");
+            .Select(item => $"{(item.HasAttribute("data-done") ? "done" : "later")}: {item.Read("span, button")}");
         return [$"now: {next}", .. others];
     }
 

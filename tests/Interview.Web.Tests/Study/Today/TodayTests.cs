@@ -112,6 +112,7 @@ public sealed class TodayTests(AppWithClock app) : PlanTest(app)
         var whole = await List();
 
         Assert.Equal("Day 1 is done", (await EndDay()).Read("h1"));
+        Assert.Equal("Today Done", (await Browser.Page(Plan)).Read(".interview-days .line b"));
         await Send("/", "form:has([value=keep-going])");
 
         Assert.Equal(whole, await List());
