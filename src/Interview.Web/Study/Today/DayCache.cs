@@ -1,8 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
 using Interview.Data.Learning;
-using Interview.Practice.Estimates;
-using Interview.Practice.Explain;
-using Interview.Questions;
 using Interview.Web.Shared.Controls;
 using Microsoft.Extensions.Caching.Memory;
 

@@ -1,7 +1,5 @@
-using Interview.Practice.Coaching;
 using Interview.Practice.Estimates;
 using Interview.Web.Library.Bookmarks;
-using Interview.Web.Shared.Controls;
 using Interview.Web.Study.Today;
 
 namespace Interview.Web.Study.Topics;
