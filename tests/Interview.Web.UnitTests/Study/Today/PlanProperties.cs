@@ -118,8 +118,10 @@ public sealed class PlanProperties
             Assert.True(!answer.IsRight || after.GetStanding(topic) >= least);
         }
 
+        /// <summary>A topic of the plan doesn't wait for one that's outside it.</summary>
         private void AssertPrerequisitesCameFirst(string topic) => Assert.Empty(
             Syllabus.FindTopic(topic)!.Prerequisites
+                .Where(earlier => Syllabus.FindTopic(earlier)!.IsRequired || !Syllabus.FindTopic(topic)!.IsRequired)
                 .Except(Answers.Select(Syllabus.FindTopicSlug).TakeWhile(other => other != topic)));
     }
 }
