@@ -8,9 +8,13 @@ namespace Interview.Data.Tests.Explain;
 /// <summary>Stores a learner's words in a take, or in a short mock as earlier releases did.</summary>
 internal static class StoredExplanations
 {
-    public static Task AddTake(this Database database, Guid user, string text) => database.Services
-        .GetRequiredService<Takes>()
-        .TrySave(user, SampleTake.New, SampleTake.New.Commit(1).Answer(text), SampleTake.Day);
+    /// <summary>Each text gets its own situation, so that a merge doesn't turn one take into a repeat.</summary>
+    public static Task AddTake(this Database database, Guid user, string text)
+    {
+        var take = SampleTake.New with { Script = SampleTake.New.Script with { Id = text } };
+        return database.Services.GetRequiredService<Takes>()
+            .TrySave(user, take, take.Commit(1).Answer(text), SampleTake.Day);
+    }
 
     public static async Task AddShortMock(this Database database, Guid user, string text, bool isFinished = true)
     {

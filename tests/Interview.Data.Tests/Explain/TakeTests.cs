@@ -58,7 +58,7 @@ public abstract class TakeTests(Database database)
     }
 
     [Fact]
-    public async Task Signing_in_keeps_the_decisions_of_both_learners_in_order()
+    public async Task Signing_in_keeps_both_decisions_on_a_situation_and_counts_the_first()
     {
         var account = await TestTeam.Account(database);
         var visitor = await database.Visitors.Create(Learner.Cancel);
@@ -68,7 +68,9 @@ public abstract class TakeTests(Database database)
 
         await database.SignIn(account, visitor);
 
-        Assert.Equal([false, true], (await Takes.ListForUser(account, Learner.Cancel)).Select(take => take.Held));
+        var takes = await Takes.ListForUser(account, Learner.Cancel);
+        Assert.Equal([false, true], takes.Select(take => take.Held));
+        Assert.Equal([true, false], takes.Select(take => take.Counts));
     }
 
     private Task<Guid?> Start(Guid user, int option = 1) =>
